@@ -259,7 +259,7 @@ struct prober *prober_create(struct run *run, uint64_t seed) {
     for (uint32_t i = 0, first = 0; i < scenario->group_count;
          first += scenario->groups[i++].count) {
         const struct client_group *group = &scenario->groups[i];
-        uint32_t clients = client_group_is_load(group) ? client_group_owners(group) : 0;
+        uint32_t clients = client_group_is_load(group) ? group->count : 0;
         for (uint32_t j = 0; j < clients && j < room / scenario->group_count; j++)
             add_place(prober, run_client(run, first + j));
     }

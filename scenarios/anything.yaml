@@ -8,7 +8,6 @@ name: anything
 proves: no cluster, load and mixture of faults that can be drawn breaks a promise
 duration: {between: 4s..9s}
 converge_within: 180s
-edition: {one_of: [1, 2], weights: [1, 3]}
 spelling: {one_of: [~, scripts, hashes, sets, sorted_sets], weights: [12, 1, 1, 1, 1]}
 
 cluster:
@@ -105,7 +104,7 @@ cluster:
   auto_commit_after: {one_of: [~, {between: 1ms..2s}], weights: [1, 2]}
   work_cost: {one_of: [~, {entry: 1us, kibibyte: 100ns}], weights: [11, 1]}
   fixed_limits: {one_of: [~, {compaction_piece: 1KiB, manifest: 2KiB, table_index: 64}], weights: [3, 1]}
-  flow_control: {one_of: [~, true], weights: [3, 1]}
+  flow_control: {one_of: [~, false], weights: [4, 1]}
   forms_first: {one_of: [~, false], weights: [1, 3]}
   restart_after_halt: {one_of: [~, {between: 100ms..3s}]}
   read_repair: {one_of: [true, false], weights: [3, 1]}
@@ -540,6 +539,5 @@ expect:
   # can come.
   activity: measured
   within_fault_model: {one_of: [true, false], weights: [19, 1]}
-  # Enough to send a key with 64 large siblings to all replicas. A seed that has this bound and no
-  # work_cost is drawn again.
+  # Enough to send a key with 64 large siblings to all replicas.
   longest_step: {one_of: [~, 5ms]}

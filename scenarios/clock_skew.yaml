@@ -1,7 +1,6 @@
 # Proves that causality does not depend on clocks: with clocks far apart, stepped, frozen and
 # drifting, causal writes are neither lost nor falsely concurrent.
 name: clock_skew
-edition: 2
 proves: broken clocks break no causality
 duration: 12s
 converge_within: 60s

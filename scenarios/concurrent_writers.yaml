@@ -2,7 +2,6 @@
 # is kept until a client that has seen it writes over it, and that a merging client makes one value
 # of them.
 name: concurrent_writers
-edition: 2
 proves: concurrent writes become siblings, and a merge supersedes exactly what it saw
 duration: 10s
 converge_within: 60s

@@ -3,7 +3,6 @@
 # under "single:" have one copy only, so that no other replica can make up for a write that was
 # acknowledged too early; syncs take long, so that every crash meets some under way.
 name: crash_restart
-edition: 2
 proves: what was acknowledged as durable survives losses of power, with no other copy to help
 duration: 12s
 converge_within: 60s

@@ -1,7 +1,6 @@
 # Proves that copies are spread over data centres: while one of three is cut off, clients of the
 # others go on reading and writing every key, and afterwards it catches up.
 name: datacentre_outage
-edition: 2
 proves: the loss of a data centre stops no client outside it
 duration: 14s
 converge_within: 60s

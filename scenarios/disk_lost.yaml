@@ -1,7 +1,6 @@
 # Proves that a node whose disk is lost for good gets everything back from its peers by Merkle trees
 # alone: handoff and read repair are off, and no client reads.
 name: disk_lost
-edition: 2
 proves: Merkle trees rebuild a lost replica
 duration: 8s
 converge_within: 90s

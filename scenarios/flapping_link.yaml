@@ -1,7 +1,6 @@
 # Proves that a link which comes and goes several times a second, with lost connections, stalls and
 # segments cut anywhere, makes no request lie and leaves the replicas in agreement.
 name: flapping_link
-edition: 1 # in which a lost packet ends its connection
 proves: a flapping link loses nothing
 duration: 12s
 converge_within: 60s
@@ -20,4 +19,5 @@ faults:
   - {at: 2s..3s, for: 7s, kind: flap, from: "pick:1", to: "pick:2", period: 100ms..2s}
   - {at: 3s..4s, for: 5s, kind: flap, from: "pick:3", to: "pick:1 pick:4", period: 500ms..4s, one_way: true}
   - {at: 4s..9s, kind: cut, from: "pick:2", to: all}
+  - {at: 8s..9s, for: 300ms, kind: link, from: "pick:4", to: all, link: {loss: 9/10}}
   - {at: 5s, for: 3s, kind: link, from: "pick:4", to: all, link: {loss: 1/500, latency: {kind: pareto, low: 200us, high: 300ms, shape_hundredths: 110}}}

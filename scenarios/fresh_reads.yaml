@@ -3,7 +3,6 @@
 # through crashes, pauses and partitions. Anti-entropy waits until the workload is over, so that it
 # cannot help a read.
 name: fresh_reads
-edition: 2
 proves: with R + W > N strict reads are never stale
 duration: 12s
 converge_within: 60s

@@ -2,7 +2,6 @@
 # sequence of writes would not explain, and agrees on every key; with memtables so small that
 # flushes and compactions run all the while.
 name: healthy_cluster
-edition: 2
 proves: without faults every request is answered and all replicas agree
 duration: 12s
 converge_within: 30s

@@ -4,7 +4,6 @@
 # replica goes: of a write that it alone has taken no hint could tell the others. It gets its hints
 # as soon as it is back, and not after handoff_interval.
 name: hint_survives_crash
-edition: 2
 proves: hints outlive a crash of their holder and are delivered
 duration: 10s
 converge_within: 10s

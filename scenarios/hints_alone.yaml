@@ -3,7 +3,6 @@
 # every holder loses power and must know its hints again. Anti-entropy and read repair are off and
 # no client reads, so nothing brings back what a hint loses.
 name: hints_alone
-edition: 2
 proves: hints alone make the replicas agree, whatever happens to them on their way
 duration: 14s
 converge_within: 60s

@@ -1,7 +1,6 @@
 # Proves that with strict W = R = 2 of 3 the majority side of a partition goes on, the minority side
 # refuses honestly (no refused write ever shows), and nothing acknowledged is lost.
 name: majority_minority
-edition: 2
 proves: a majority goes on, a minority refuses and writes nothing
 duration: 12s
 converge_within: 60s

@@ -1,7 +1,6 @@
 # Proves that a node which can hear but not be heard (and then one which can be heard but not hear)
 # neither loses what it acknowledged nor brings back what was deleted.
 name: one_way_partition
-edition: 2
 proves: half-open links lose nothing
 duration: 12s
 converge_within: 60s

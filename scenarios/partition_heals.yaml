@@ -2,7 +2,6 @@
 # the replicas agree with nothing acknowledged lost and concurrent writes of both sides kept side by
 # side.
 name: partition_heals
-edition: 2
 proves: a healed partition loses nothing and keeps concurrent writes
 duration: 12s
 converge_within: 60s

@@ -2,7 +2,6 @@
 # that no single failure takes two of three. A whole rack loses its power while clients go on, then
 # a whole host with its two nodes, then a data centre is cut off.
 name: racks
-edition: 2
 proves: no host, rack or data centre holds two copies while there is another
 duration: 24s
 cluster:

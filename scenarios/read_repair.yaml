@@ -2,7 +2,6 @@
 # node misses while it is away, others repair when the keys are read. Only one node reads, so that
 # it has to repair itself too.
 name: read_repair
-edition: 2
 proves: reading a key makes its replicas agree
 duration: 12s
 converge_within: 10s

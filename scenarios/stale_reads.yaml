@@ -1,7 +1,6 @@
 # Proves that no write is lost, and measures how stale reads are when R + W <= N: one replica
 # answers, one acknowledges, and links are slow enough for the difference to show.
 name: stale_reads
-edition: 2
 proves: with R + W <= N reads may be stale, by how much is measured
 duration: 12s
 converge_within: 60s

@@ -2,7 +2,6 @@
 # day, so no node follows another's. Links are slow and uneven, so that reads see writes on their
 # way, while nodes fail, join and leave, and tombstones are collected.
 name: strict_many_writers
-edition: 2
 proves: strict keys are linearizable with any number of writers, whatever the clocks say
 duration: 5s
 converge_within: 90s

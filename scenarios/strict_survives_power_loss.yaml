@@ -1,7 +1,6 @@
 # The strict keyspace as the manual gives it. All nodes lose power at once, and with it all that
 # they had not synced. Without `dw`, the writes of the last second are gone, and reads go back.
 name: strict_survives_power_loss
-edition: 2
 proves: a strict keyspace with dw loses no write and reads nothing stale when all nodes lose power
 duration: 6s
 cluster:

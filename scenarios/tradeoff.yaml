@@ -2,7 +2,6 @@
 # in one data centre, with the settings of a node that is told nothing. As a plain scenario it
 # proves that the default quorums survive the fault.
 name: tradeoff
-edition: 2
 proves: what each choice of N, R and W costs in latency, staleness and availability
 duration: 30s
 converge_within: 60s

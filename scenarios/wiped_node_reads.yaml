@@ -3,7 +3,6 @@
 # The two that are left know nothing together, and must say so instead of answering. No other repair
 # helps.
 name: wiped_node_reads
-edition: 2
 proves: a wiped replica counts towards no read before it holds its partitions again
 duration: 12s
 converge_within: 60s

@@ -26,7 +26,6 @@ struct world *world_create(uint64_t seed, const struct world_defaults *defaults)
     world->defaults = *defaults;
     world->timeline.seed = seed;
     world->hash.state = hash_mix(seed, 0);
-    world->timeline.unlimited_until = defaults->unlimited_until;
     world->timeline.free_until = defaults->free_until;
     network_init(&world->network, &world->timeline, defaults);
     return world;

@@ -93,9 +93,9 @@ struct link_settings {
     uint32_t line;
     /* Bytes are cut into segments of 1 .. this size; 0: delivered as sent. */
     uint32_t segment_bytes_max;
-    /* Per segment: the connection dies (both ends see it closed after a timeout). */
+    /* Per packet, which is sent again. A connection dies if one keeps getting lost: both ends see
+     * it closed after a timeout (network_path.c). */
     uint32_t loss_per_million;
-    bool retransmits; /* the loss is per packet instead, which is sent again (network_path.c) */
     /* Bytes per second that a host sends, and receives, on all such links; 0 is unlimited. */
     uint64_t host_bandwidth;
     uint32_t flip_per_million;  /* per segment: one bit is flipped */
@@ -168,8 +168,7 @@ struct world_defaults {
      * wait. */
     struct distribution step_cost;
     struct wall_time epoch; /* wall time at virtual time zero */
-    struct instant unlimited_until; /* before this, the bandwidth of disks does not count */
-    struct instant free_until;      /* before this, neither do steps nor the bandwidth of links */
+    struct instant free_until; /* before this, neither steps nor any bandwidth count */
     /* The kind of the message that these bytes of a peer begin with, and its size. 0: none that is
      * known, and the size stays. Null: nothing tells messages apart. Otherwise those of peers
      * arrive whole, whatever cuts other bytes. */

@@ -212,7 +212,7 @@ add_python_test(harness/procedures_test harness/faults/procedures_test.py ${sim}
 add_python_test(harness/check_lost_cart ../scripts/checks/check-verdicts ${sim} 325 325)
 add_python_test(harness/check_more_verdicts ../scripts/checks/check-verdicts ${sim} 10 60)
 set_tests_properties(harness/real_verdicts_test harness/check_more_verdicts PROPERTIES LABELS deep)
-add_python_test(harness/edition_test harness/scenario/edition_test.py ${sim})
+add_python_test(harness/world_model_test harness/scenario/world_model_test.py ${sim})
 add_python_test(harness/measured_test harness/scenario/measured_test.py ${sim})
 add_python_test(reports/queueing_laws_test reports/queueing_laws_test.py ${sim} 1 1)
 add_test(NAME harness/postmortems COMMAND ${sim} run ${PROJECT_SOURCE_DIR}/scenarios/postmortems)

@@ -55,6 +55,18 @@ static uint64_t next_listed(struct client_pool *pool) {
     return NEVER;
 }
 
+static uint64_t mean_gap(uint64_t rate_millis) {
+    return duration_of_seconds(1000).nanoseconds / rate_millis;
+}
+
+/* With even gaps, the clients of a group take turns. */
+static uint64_t gap_until_turn(const struct client_pool *pool) {
+    const struct client_group *group = pool->setup->group;
+    uint64_t gap = mean_gap(group->rate_millis);
+    uint64_t turn = gap / group->count * (pool->setup->client % group->count);
+    return gap - (pool->arrival + gap - turn) % gap;
+}
+
 /* Arrivals are drawn at the ramp's highest rate. Each stays with the share of it that the ramp has
  * at that time (thinning). */
 static void draw_on_ramp(struct client_pool *pool) {
@@ -63,8 +75,7 @@ static void draw_on_ramp(struct client_pool *pool) {
     uint64_t start = group->start.nanoseconds;
     uint64_t stop = scenario_stop_of(pool->setup->history->scenario, group).nanoseconds;
     uint64_t peak = max_u64(group->rate_millis, group->ramp_millis);
-    struct distribution gap = {.kind = DISTRIBUTION_EXPONENTIAL,
-                               .mean = duration_of_seconds(1000).nanoseconds / peak};
+    struct distribution gap = {.kind = DISTRIBUTION_EXPONENTIAL, .mean = mean_gap(peak)};
     while ((pool->arrival += distribution_sample(&gap, &pool->prng)) < stop) {
         uint64_t step = (pool->arrival - start) / ((stop - start) / STEPS + 1);
         if (prng_below_u64(&pool->prng, peak * STEPS) <
@@ -83,10 +94,10 @@ static void draw_arrival(struct client_pool *pool) {
     } else if (group->ramp_millis != 0) {
         draw_on_ramp(pool);
     } else if (group->gaps == GAPS_EVEN) {
-        pool->arrival += client_draw_gap(pool->first, pool->arrival);
+        pool->arrival += gap_until_turn(pool);
     } else {
         struct distribution gap = {.kind = DISTRIBUTION_EXPONENTIAL,
-                                   .mean = client_mean_gap(group)};
+                                   .mean = mean_gap(group->rate_millis)};
         pool->arrival += distribution_sample(&gap, &pool->prng);
     }
     if (pool->arrival >= scenario_stop_of(pool->setup->history->scenario, group).nanoseconds)
@@ -110,12 +121,25 @@ static void pass_on(struct client_pool *pool, struct client *client, const struc
     }
 }
 
+static void drop_head(const struct client_pool *pool, uint64_t given_up_at) {
+    request_log_add(pool->setup->history->requests, pool->setup->group_index,
+                    &(struct request_record){.due = pool->arrival,
+                                             .begun = given_up_at,
+                                             .ended = given_up_at,
+                                             .count = 1,
+                                             .client = pool->setup->client,
+                                             .operation = REQUEST_NO_OPERATION,
+                                             .outcome = REQUEST_DROPPED});
+}
+
 /* Each request has a seed of its own, so two settings of a cluster get the same requests. */
 static void serve_head(struct client_pool *pool, const struct event *timeout,
                        struct effects *effects) {
+    const struct client_group *group = pool->setup->group;
     uint64_t seed = prng_u64(&pool->prng);
-    if (client_now(pool->first).nanoseconds - pool->arrival > pool->first->backlog.patience) {
-        backlog_drop(&pool->first->backlog, pool->arrival);
+    uint64_t patience = group->timeout.nanoseconds * (group->retries + 1);
+    if (client_now(pool->first).nanoseconds - pool->arrival > patience) {
+        drop_head(pool, pool->arrival + patience);
         return;
     }
     struct client *client = take_connection(pool);
@@ -133,7 +157,7 @@ static void serve_arrivals(struct client_pool *pool, const struct event *timeout
                            struct effects *effects) {
     uint64_t now = client_now(pool->first).nanoseconds;
     while (pool->arrival <= now && can_send(pool)) {
-        if (!request_log_holds_load(pool->setup->history->requests, pool->arrival)) {
+        if (!request_log_is_early(pool->setup->history->requests, pool->arrival)) {
             serve_head(pool, timeout, effects);
         } else if (client_draws(pool->first)) {
             (void)prng_u64(&pool->prng); /* its seed, so that later requests stay the same */

@@ -4,7 +4,7 @@
  *
  * Arrivals are a Poisson process, evenly spaced, or the scenario's `operations`. Each connection is
  * a simulated client (simulated_client.h), and all share one host. A request that finds no
- * connection within the client's patience is dropped. Nothing is estimated.
+ * connection within the client's patience is dropped.
  *
  *     if (client_has_pool(&setup))
  *         program = client_pool_program(&setup);

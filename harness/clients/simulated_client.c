@@ -44,7 +44,6 @@ void client_destroy(void *instance) {
     buffer_deinit(&client->value);
     buffer_deinit(&client->scratch);
     buffer_deinit(&client->command);
-    backlog_deinit(&client->backlog);
     discovery_destroy(client->setup->discovery);
     client->setup->discovery = NULL;
     walk_deinit(&client->walk);
@@ -187,7 +186,7 @@ static void finish(struct client *client, bool failed, struct instant now,
 static void finish_unanswered(struct client *client, struct instant now, struct effects *effects) {
     history_count(client->history, client->setup->client, FIGURE_FAILURES_AT_RUNNING_NODES,
                   client_node_has_served(client));
-    client->request.failures += !client_is_early(client);
+    client->request.failures++;
     client->request.was_refused = false;
     finish(client, true, now, effects);
 }
@@ -211,7 +210,7 @@ static void on_timeout(struct client *client, struct instant now, struct effects
     finish_unanswered(client, now, effects);
 }
 
-/* Whether no fault can have delayed the connection. Edition 1 suspects every fault of that. */
+/* Whether no fault can have delayed the connection. */
 static bool was_dialled_calmly(const struct client *client, const struct client_link *link) {
     const struct history *history = client->history;
     const struct uptime *uptime = history->truth.uptime;
@@ -219,8 +218,8 @@ static bool was_dialled_calmly(const struct client *client, const struct client_
                                    client->setup->nodes[link - client->links])
                            ->spell;
     return history->figures[FIGURE_FAULTS] == 0 ||
-           (history->scenario->edition >= 2 && way.condition == CONDITION_WELL &&
-            way.since <= link->dialled.nanoseconds && client_node_has_served(client));
+           (way.condition == CONDITION_WELL && way.since <= link->dialled.nanoseconds &&
+            client_node_has_served(client));
 }
 
 static void on_opened(struct client *client, struct client_link *link, struct effects *effects) {
@@ -287,17 +286,16 @@ static void on_bytes(struct client *client, struct client_link *link, const stru
         history_count(client->history, client->setup->client, FIGURE_FAILURES_AT_RUNNING_NODES,
                       failed);
         client->request.was_refused |= failed;
-        client->request.failures += failed && !client_is_early(client);
+        client->request.failures += failed;
         finish(client, failed, event->now, effects);
     }
 }
 
 static void begin(struct client *client, struct instant now) {
-    client->node = client->setup->first_connection->client % client->setup->node_count;
+    client->node = client->setup->client % client->setup->node_count;
     /* A monotonic clock begins anywhere; clients start with the world, so this is virtual time
      * zero. */
     client->zero = now;
-    client_begin_schedule(client);
     wait_for_next(client, instant_after(now, client->group->start));
 }
 

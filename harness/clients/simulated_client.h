@@ -46,10 +46,7 @@ struct client_setup {
     const char *datacentre; /* null: it stands in none */
     uint32_t node_count;
     uint32_t nodes[SCENARIO_NODES_MAX]; /* the ones that it speaks to */
-    /* The connections of a client with `in_flight` share what follows: that of the first counts. */
-    struct client_setup *first_connection;
-    uint64_t scheduled; /* virtual time from which the next gap of a rate counts */
-    uint32_t sequence;  /* of sequential keys */
+    uint32_t sequence;                  /* of sequential keys */
     struct client_setup *first_of_group; /* its `sequence` counts the fresh keys that are used */
     void (*use_key)(void *context, uint32_t key); /* before a request for an untouched key */
     void *context;
@@ -72,7 +69,7 @@ static inline bool client_has_pool(const struct client_setup *setup) {
  * the setup's nodes. */
 static inline bool client_knows_node(const struct client_setup *setup, uint32_t node) {
     const struct history *history = setup->history;
-    return history->scenario->edition < 2 || history->truth.is_real ||
+    return history->truth.is_real ||
            setup->nodes[node] < history->scenario->cluster.founder_count ||
            node_set_has(history->nodes_opened, setup->nodes[node]);
 }

@@ -1,6 +1,6 @@
 #include "harness/clients/simulated_client_internal.h"
 
-enum { THOUSAND_SECONDS = 1000, EXPIRE_MILLISECONDS = 1000 };
+enum { EXPIRE_MILLISECONDS = 1000 };
 
 /* --- operations that the scenario writes out -------------------------------------------------- */
 
@@ -136,7 +136,7 @@ static uint32_t draw_key(struct client *client) {
     case KEYS_ZIPF:
         return first + draw_zipf(&client->prng, keys);
     case KEYS_SEQUENTIAL:
-        return first + client->setup->first_connection->sequence++ % keys;
+        return first + client->setup->sequence++ % keys;
     case KEYS_FRESH:
         return first + draw_fresh(client);
     }
@@ -189,7 +189,7 @@ void client_keep_to_members(struct client *client) {
 }
 
 bool client_draws(const struct client *client) {
-    if (client->group->preloads && client->history->scenario->edition >= 2)
+    if (client->group->preloads)
         return true;
     return !client->group->audits && (client->history->scenario->operation_count == 0 ||
                                       client->group->distribution == KEYS_FRESH);
@@ -212,21 +212,6 @@ void client_draw_operation(struct client *client) {
     bool any = client->group->choice == CHOICE_ANY;
     if (!choose_near_node(client, any) && any)
         client->node = prng_below(&client->prng, client->setup->node_count);
-}
-
-uint64_t client_mean_gap(const struct client_group *group) {
-    return duration_of_seconds(THOUSAND_SECONDS).nanoseconds / group->rate_millis;
-}
-
-/* Gaps lie between nothing and twice the mean, so that clients do not march in step, or clients
- * take turns. */
-uint64_t client_draw_gap(struct client *client, uint64_t at) {
-    uint64_t mean = client_mean_gap(client->group);
-    if (client->group->gaps == GAPS_RANDOM)
-        return 1 + prng_below_u64(&client->prng, 2 * mean);
-    uint32_t count = client_group_owners(client->group);
-    uint64_t turn = mean / count * (client->setup->first_connection->client % count);
-    return mean - (at + mean - turn) % mean;
 }
 
 static struct instant later_by(struct instant now, const struct distribution *distribution,
@@ -280,17 +265,12 @@ static void choose_untried_node(struct client *client) {
 }
 
 void client_change_node(struct client *client) {
-    uint32_t count = client->setup->node_count, failed = client->node;
-    bool is_modern = client->history->scenario->edition >= 2;
+    uint32_t failed = client->node;
     /* A node that answers with an error is there, and no reason to leave its data centre. */
-    bool is_gone = !client_is_early(client) && !(is_modern && client->request.was_refused);
-    if (is_gone)
+    if (!client->request.was_refused)
         client->first->links[failed].failed_at = client_now(client).nanoseconds;
-    if (is_modern)
-        choose_untried_node(client);
-    else if (!choose_near_node(client, true) && count > 1)
-        client->node = (client->node + 1 + prng_below(&client->prng, count - 1)) % count;
-    if (client->first->home == failed && !client_is_early(client))
+    choose_untried_node(client);
+    if (client->first->home == failed)
         client->first->home = client->node;
 }
 

@@ -15,11 +15,11 @@
 #define DUNLIN_HARNESS_SIMULATED_CLIENT_INTERNAL_H
 
 #include "engine/base/event.h"
-#include "harness/clients/backlog.h"
 #include "harness/clients/simulated_client.h"
 #include "harness/clients/simulated_connection.h"
 #include "harness/judge/oracles/oracle.h"
 #include "harness/judge/oracles/oracle_walks.h"
+#include "harness/judge/record/request_log.h"
 
 enum client_phase { CLIENT_IDLE, CLIENT_CONNECTING, CLIENT_READING, CLIENT_WRITING };
 enum client_link_state { CLIENT_LINK_NONE, CLIENT_LINK_CONNECTING, CLIENT_LINK_OPEN };
@@ -66,10 +66,8 @@ struct client {
     struct instant zero;                   /* what its clock said when the world began */
     struct instant due;                    /* of the next operation, or of this one's end */
     bool is_out_of_patience;               /* while it gives a request up for that reason */
-    struct request_record request, latest; /* this one or the next; the last that has ended */
-    struct backlog backlog;
-    uint64_t slipped; /* time that it has lost, and that is no whole request yet */
-    bool is_paused;   /* by a fault */
+    struct request_record request;         /* this one or the next */
+    bool is_paused;                        /* by a fault */
     struct instant paused_at;
     bool is_excused;  /* another key of the command may have caused its failure */
     bool has_read;    /* in this attempt */
@@ -117,11 +115,8 @@ void client_freeze(struct client *client, bool pauses);
 bool client_draws(const struct client *client);
 bool client_has_preloaded(const struct client *client);
 void client_draw_operation(struct client *client);
-/* When the next operation begins, seen from `now`, unless a rate says that. */
+/* When the next operation begins, seen from `now`. A pool has its own arrivals. */
 struct instant client_draw_due(struct client *client, struct instant now);
-/* At a rate: nanoseconds between two requests; from one that is due `at` to the next. */
-uint64_t client_mean_gap(const struct client_group *group);
-uint64_t client_draw_gap(struct client *client, uint64_t at);
 void client_change_node(struct client *client);
 /* Leaves a node that has yet to join, if the client has another. */
 void client_keep_to_members(struct client *client);
@@ -135,7 +130,6 @@ int64_t client_draw_amount(const struct client *client, enum client_action actio
 
 /* --- simulated_client_schedule.c -------------------------------------------------------------- */
 
-void client_begin_schedule(struct client *client);
 /* When the client, which is idle from `now` on, begins its next request. */
 struct instant client_schedule_next(struct client *client, struct instant now);
 void client_begin_request(struct client *client);
@@ -144,8 +138,6 @@ void client_end_request(struct client *client, bool failed);
 /* True while the load waits for the cluster to form. The request is then due a little later. */
 enum { CLIENT_WAIT_NANOSECONDS = 1000000 };
 bool client_puts_off(struct client *client);
-/* In edition 1: whether the attempt that has failed only came before the cluster had formed. */
-bool client_is_early(const struct client *client);
 
 /* --- simulated_client_requests.c -------------------------------------------------------------- */
 

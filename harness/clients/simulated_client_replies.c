@@ -314,10 +314,7 @@ void client_give_up(struct client *client) {
     case CLIENT_CONNECTING:
         for (uint32_t i = 0; i < client_count_keys(client); i++) {
             client_begin_read(client);
-            if (client_is_early(client))
-                operation_log_end(history->log, client->connection, OPERATION_FAILED, NULL, now);
-            else
-                history_read_failed(history, &client->read, now);
+            history_read_failed(history, &client->read, now);
         }
         note_failure(client, dialled_at(client), 0, bytes_of_text("no connection was made"));
         return;

@@ -4,6 +4,7 @@
 #include "harness/run/key_figures.h"
 #include "harness/run/run_internal.h"
 #include "sim/world_load.h"
+#include "sim/world_meters.h"
 
 #include <math.h>
 
@@ -42,7 +43,7 @@ static void sample_node(struct load_series *series, uint32_t host, uint64_t elap
     for (uint32_t gauge = 0; gauge < GAUGES; gauge++)
         values[gauge] = NAN;
     for (enum resource resource = 0; elapsed > 0 && resource < RESOURCES; resource++) {
-        uint64_t busy = run_busy_time(run, host, resource).nanoseconds;
+        uint64_t busy = world_busy_time(run->world, host, resource).nanoseconds;
         values[resource] =
             100 * fmin(1, (double)(busy - min_u64(busy, own->busy[resource])) / (double)elapsed);
         own->busy[resource] = busy;
@@ -59,14 +60,14 @@ static void sample_node(struct load_series *series, uint32_t host, uint64_t elap
         own->gauges[gauge][series->count] = values[gauge];
 }
 
-/* Edition 2 restarts the meters when the load begins. */
+/* The meters restart when the load begins. */
 void load_series_sample(struct load_series *series, struct instant now) {
     const struct run *run = series->run;
     uint64_t width = (series->time.high - series->time.low) / WINDOWS_MAX;
     for (; series->count < WINDOWS_MAX &&
            now.nanoseconds >= series->time.low + (series->count + 1) * width;
          series->count++) {
-        bool is_ahead = run->scenario->edition >= 2 && run->load_phase == LOAD_AHEAD;
+        bool is_ahead = run->load_phase == LOAD_AHEAD;
         uint64_t since = max_u64(series->sampled_at, run->load_began.nanoseconds);
         for (uint32_t host = 0; host < run->scenario->cluster.node_count; host++)
             sample_node(series, host, is_ahead ? 0 : now.nanoseconds - since);
@@ -123,7 +124,7 @@ static void count_request(const struct windows *windows, const struct scenario *
                           const struct request_record *request) {
     const struct client_group *group = scenario_group_of(scenario, request->client);
     struct window *window = window_at(windows, request->due);
-    if (!client_group_is_load(group) || request->is_early)
+    if (!client_group_is_load(group))
         return;
     window->due += request->count;
     if (request->outcome != REQUEST_ANSWERED) {

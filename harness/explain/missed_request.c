@@ -38,7 +38,7 @@ static const struct concern *concern_of(const char *metric) {
 }
 
 static bool has_own_attempt(const struct request_record *request) {
-    return request->operation != REQUEST_NO_OPERATION && !request->is_held_up;
+    return request->was_sent && request->operation != REQUEST_NO_OPERATION;
 }
 
 static bool is_meant(const struct recording *recording, const struct concern *concern,
@@ -51,8 +51,7 @@ static bool is_meant(const struct recording *recording, const struct concern *co
     bool writes = request->kind == REQUEST_WRITE;
     bool is_answered = request->outcome == REQUEST_ANSWERED;
     return concern->wanted != (writes ? WANTS_READ : WANTS_WRITE) &&
-           (concern->is_failure ? !is_answered || request->failures > 0
-                                : is_answered && !request->is_early);
+           (concern->is_failure ? !is_answered || request->failures > 0 : is_answered);
 }
 
 /* Of failures the first, and one that got no answer at all before one that was retried. */

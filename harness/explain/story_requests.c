@@ -33,7 +33,7 @@ static void tell_request(const struct recording *recording, const struct request
     const struct logged_operation *last = NULL;
     struct buffer *to = &lines->texts;
     begin_line(recording, request, lines);
-    if (request->operation == REQUEST_NO_OPERATION || request->is_held_up) {
+    if (!request->was_sent || request->operation == REQUEST_NO_OPERATION) {
         text_append(to, "a request that finds no free connection");
     } else {
         last = &recording->history->log->operations[request->operation];

@@ -140,7 +140,7 @@ static uint64_t estimate_cost(const struct scenario *scenario) {
         const struct client_group *group = &scenario->groups[i];
         uint64_t pause = distribution_least(&group->think_time) + MILLISECOND;
         uint64_t rate = group->rate_millis > 0 ? group->rate_millis : 1000 * SECOND / pause;
-        uint64_t own = client_group_owners(group) * rate * milliseconds / 1000000;
+        uint64_t own = group->count * rate * milliseconds / 1000000;
         operations += own;
         bytes += own * group->value_size.high;
     }

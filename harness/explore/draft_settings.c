@@ -381,7 +381,6 @@ static void add_nodes(const struct draft *draft) {
 }
 
 void draft_cluster(struct draft *draft) {
-    tree_set(draft->tree, "edition", draft_one_in(draft, 8) ? "1" : "2");
     tree_set(draft->tree, "cluster.forms_first", "false");
     add_nodes(draft);
     add_clients(draft);

@@ -43,8 +43,7 @@ static json_t *json_of_request(const struct history *history,
         {"ended", json_of_count(request->ended)}, {"dialling", json_of_count(request->dialling)},
         {"reading", json_of_count(request->read_took)},
         {"writing", json_of_count(request->write_took)}, {"sent", json_boolean(request->was_sent)},
-        {"refused", json_boolean(request->was_refused)}, {"queued", json_of_count(request->queued)},
-        {"held_up", json_boolean(request->is_held_up)},
+        {"refused", json_boolean(request->was_refused)},
         {"failures", json_of_count(request->failures)},
         {"outcome", json_of_text(OUTCOMES[request->outcome])});
 }

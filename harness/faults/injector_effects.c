@@ -200,9 +200,8 @@ static bool needs_mishap(const struct injector *injector, uint32_t index) {
     }
     if (kind == FAULT_DISK) {
         const struct disk_file *disk = injector->scenario->file->faults[index].disk;
-        return (!disk->read_latency || injector->scenario->edition >= 2) && !disk->write_latency &&
-               !disk->sync_latency && !disk->bandwidth && !disk->iops && !disk->slow_factor &&
-               !disk->unsynced && !disk->sector &&
+        return !disk->write_latency && !disk->sync_latency && !disk->bandwidth && !disk->iops &&
+               !disk->slow_factor && !disk->unsynced && !disk->sector &&
                !injector->scenario->faults[index].disk.reports_free_space;
     }
     return (kind == FAULT_BIT_ROT || kind == FAULT_BAD_SECTOR) && !injector->history->truth.is_real;

@@ -87,8 +87,8 @@ const struct link_settings *injector_configured_link(const struct scenario *scen
     if (scenario->measured_links != NULL && from < cluster->node_count && to < cluster->node_count)
         return &scenario->measured_links[from * cluster->node_count + to];
     const char *there = datacentre_of(scenario, from), *here = datacentre_of(scenario, to);
-    if (scenario->edition >= 2 && scenario->measured_links != NULL && there != NULL &&
-        here != NULL && strcmp(there, here) != 0)
+    if (scenario->measured_links != NULL && there != NULL && here != NULL &&
+        strcmp(there, here) != 0)
         return &scenario->measured_links[node_beside(scenario, from) * cluster->node_count +
                                          node_beside(scenario, to)];
     const struct datacentre_link *link =

@@ -89,10 +89,10 @@ static struct host_set nodes_outside(const struct planner *planner, const struct
     return rest;
 }
 
-/* In edition 2, a client that no side names goes with its data centre, if that is all on one. */
+/* A client that no side names goes with its data centre, if that is all on one. */
 static void add_residents(const struct scenario *scenario, struct host_set *sides, uint32_t count) {
     uint32_t nodes = scenario->cluster.node_count;
-    for (uint32_t i = 0; scenario->edition >= 2 && i < scenario_client_count(scenario); i++) {
+    for (uint32_t i = 0; i < scenario_client_count(scenario); i++) {
         const char *home = scenario_datacentre_of(scenario, i);
         bool is_placed = home == NULL || scenario_group_of(scenario, i)->audits;
         for (uint32_t side = 0; side < count; side++)

@@ -63,8 +63,8 @@ void history_end_ttl_read(struct history *history, const struct read_record *rea
     history_log_end(history, read->client, OPERATION_DONE, NULL, now);
     history_note_shown(history, read->client, &(struct shown){.exists = ttl != -2, .sum = ttl});
     history_count(history, read->client, FIGURE_READS, 1);
-    history_time_attempt(history, &history->read_latency[history->client_group[read->client]],
-                         read->begun, now);
+    histogram_add(&history->read_latency[history->client_group[read->client]],
+                  now.nanoseconds - read->begun);
     oracle_check_told(history, read, ttl, now);
     oracle_model_ttl(history, read, ttl, now);
 }
@@ -84,8 +84,8 @@ void history_end_read(struct history *history, const struct read_record *read,
     history_log_end(history, read->client, OPERATION_DONE, ids, now);
     history_note_shown(history, read->client, &read->shown);
     history_count(history, read->client, FIGURE_READS, 1);
-    history_time_attempt(history, &history->read_latency[history->client_group[read->client]],
-                         read->begun, now);
+    histogram_add(&history->read_latency[history->client_group[read->client]],
+                  now.nanoseconds - read->begun);
     if (!history_admit(history, read->key, ids, now))
         return;
     history->figures[FIGURE_READS_EMPTY] += ids->count == 0 && !read->shown.exists;

@@ -205,8 +205,8 @@ static void end_write(struct history *history, uint32_t id, enum write_outcome o
         return;
     history_count(history, write->client, FIGURE_WRITES, 1);
     history_count(history, write->client, FIGURE_WRITES_DECLINED, answer->is_declined);
-    history_time_attempt(history, &history->write_latency[history->client_group[write->client]],
-                         write->begun, now);
+    histogram_add(&history->write_latency[history->client_group[write->client]],
+                  now.nanoseconds - write->begun);
     applications_end_write(history, id, answer, now);
     if (write->outcome != WRITE_ACKNOWLEDGED)
         return;

@@ -303,7 +303,6 @@ struct instant run_install_stored_keys(struct run *run);
 void run_follow_stored_key(void *context, uint32_t key);
 void run_begin_resources(struct run *run);
 /* Since `load_began`. */
-struct duration run_busy_time(const struct run *run, uint32_t node, enum resource resource);
 /* Whenever time is to go on. Returns the time of the next call. */
 struct instant run_watch_load(struct run *run);
 /* When the workload is over, or the run has ended before that. */

@@ -63,7 +63,6 @@ static const struct guess {
     RENAME("clients", "qps rps throughput ops_per_second", "rate"),
     RENAME("clients", "concurrency threads connections", "count"),
     RENAME("clients", "operations ops commands", "mix"),
-    {"clients", "rate", "rate: $, in_flight: 8", .cause = {.kind = CONFIG_UNREACHABLE_RATE}},
     RENAME("mix", "reads", "get"),
     RENAME("mix", "write writes update", "set"),
     RENAME("mix", "dget DGET", "read"),

@@ -179,11 +179,9 @@ static bool add_clients(const struct scenario *scenario, struct bytes term, stru
         bool whole = bytes_equal(term, bytes_of_text("clients")) ||
                      bytes_equal(term, bytes_of_text(group->name));
         for (uint32_t j = 0; j < group->count; j++, host++) {
-            char name[2 * SCENARIO_NAME_MAX], owner[2 * SCENARIO_NAME_MAX];
+            char name[2 * SCENARIO_NAME_MAX];
             scenario_host_name(scenario, host, name);
-            scenario_host_name(scenario, host - j + j % client_group_owners(group), owner);
-            if (whole || bytes_equal(term, bytes_of_text(name)) ||
-                bytes_equal(term, bytes_of_text(owner))) {
+            if (whole || bytes_equal(term, bytes_of_text(name))) {
                 host_set_add(set, host);
                 found = true;
             }

@@ -179,11 +179,8 @@ struct scenario_program {
 
 struct client_group {
     char name[SCENARIO_NAME_MAX + 1];
-    uint32_t count; /* each connection of a client with `in_flight` counts as a client */
-    /* Requests that a client has under way at most, each on a connection of its own. It queues the
-     * others. 0: it has one, and skips the others. */
-    uint32_t in_flight;
-    /* In place of that: each client opens up to so many connections (client_pool.h); 0: no pool. */
+    uint32_t count;
+    /* Each client opens up to so many connections (client_pool.h); 0: no pool. */
     uint32_t pool_size;
     const char **datacentres; /* its clients stand in these, in turn */
     uint32_t datacentre_count;
@@ -238,11 +235,6 @@ static inline struct key_scope scenario_scope_of(const struct client_group *grou
 /* Whether it is part of the workload, and neither prepares nor examines it. */
 static inline bool client_group_is_load(const struct client_group *group) {
     return !group->preloads && !group->audits && !group->program.runs_last;
-}
-
-/* How many clients the file names. They come first; their further connections follow in turn. */
-static inline uint32_t client_group_owners(const struct client_group *group) {
-    return group->in_flight == 0 ? group->count : group->count / group->in_flight;
 }
 
 /* One operation that is written out: then clients draw none. */
@@ -392,7 +384,6 @@ struct scenario {
     struct buffer warnings; /* one line for each value that was adapted */
     const char *name;
     const char *proves;
-    uint32_t edition;
     struct duration duration, converge_within;
     struct duration lead_in; /* by which all times of the file were put off, for a preload */
     uint64_t seed_offset; /* added to the seed of each run */

@@ -37,9 +37,9 @@ static uint64_t load_rate(struct loader *loader, const char *key, const char *te
 static void load_ramp(struct loader *loader, const struct client_file *file,
                       struct client_group *group) {
     group->ramp_millis = load_rate(loader, "ramp_to", file->ramp_to, group->count);
-    if (file->ramp_to != NULL && (loader->scenario->edition < 2 || file->rate == NULL ||
-                                  group->gaps == GAPS_EVEN || group->preloads))
-        loader_refuse(loader, "ramp_to", "needs edition: 2, and a rate with random gaps");
+    if (file->ramp_to != NULL &&
+        (file->rate == NULL || group->gaps == GAPS_EVEN || group->preloads))
+        loader_refuse(loader, "ramp_to", "needs a rate with random gaps");
 }
 
 static void load_mix(struct loader *loader, const struct mix_file *file,
@@ -97,8 +97,7 @@ static void load_when(struct loader *loader, const struct client_file *file,
     if (group->stop.nanoseconds != 0 && group->stop.nanoseconds <= group->start.nanoseconds)
         loader_refuse(loader, "stop", "does not lie after start");
     /* The final inspection takes a write that comes after it for lost. */
-    if (loader->scenario->edition >= 2 &&
-        group->stop.nanoseconds > loader->scenario->duration.nanoseconds)
+    if (group->stop.nanoseconds > loader->scenario->duration.nanoseconds)
         group->stop.nanoseconds = 0;
     loader_duration(loader, "timeout", file->timeout, &group->timeout);
     if (group->timeout.nanoseconds == 0)
@@ -116,37 +115,18 @@ static void load_when(struct loader *loader, const struct client_file *file,
         loader_refuse(loader, "gaps", "goes with a rate; in a closed loop there is think_time");
 }
 
-/* Whether each connection can be a client of its own, as edition 1 has it. */
-static bool has_few_connections(const struct scenario_file *file) {
-    uint64_t connections = 0;
-    for (uint32_t i = 0; i < file->clients_count; i++) {
-        const struct client_file *group = &file->clients[i];
-        connections += (uint64_t)(group->count != NULL ? *group->count : 1) *
-                       (group->in_flight != NULL ? *group->in_flight : 1);
-    }
-    return connections <= SCENARIO_CLIENTS_MAX;
-}
-
-/* After the rate, which the connections of a client share. */
+/* After the count and the distribution. */
 static void load_in_flight(struct loader *loader, const struct client_file *file,
                            struct client_group *group) {
     const struct scenario *scenario = loader->scenario;
-    bool has_pools = scenario->edition >= 2 || !has_few_connections(scenario->file);
     bool is_listed = scenario->file->operations_count > 0 && group->distribution != KEYS_FRESH;
     uint32_t most = SCENARIO_POOL_MAX / group->count, in_flight = 0;
     loader_number(loader, "in_flight", file->in_flight, 1, SCENARIO_POOL_MAX, &in_flight);
     if (in_flight > most)
         loader_refuse(loader, "in_flight", "times count is above %d", SCENARIO_POOL_MAX);
-    if (in_flight != 0 && file->rate == NULL && !(has_pools && is_listed))
+    if (in_flight != 0 && file->rate == NULL && !is_listed)
         loader_refuse(loader, "in_flight", "goes with a rate; in a closed loop raise count");
-    if (in_flight == 0) {
-        group->pool_size = scenario->edition >= 2 && file->rate != NULL && !is_listed ? most : 0;
-    } else if (has_pools) {
-        group->pool_size = in_flight;
-    } else {
-        group->in_flight = in_flight;
-        group->count *= in_flight;
-    }
+    group->pool_size = in_flight == 0 && file->rate != NULL && !is_listed ? most : in_flight;
 }
 
 static void add_datacentre(struct client_group *group, const char *name) {
@@ -158,14 +138,11 @@ static void add_datacentre(struct client_group *group, const char *name) {
         group->datacentres[group->datacentre_count++] = name;
 }
 
-/* Before the count. In edition 2, a group that names no data centre has clients in those of all its
- * nodes. */
+/* Before the count. A group that names no data centre has clients in those of all its nodes. */
 static void load_datacentre(struct loader *loader, const struct client_file *file,
                             struct client_group *group) {
     const struct scenario_cluster *cluster = &loader->scenario->cluster;
     const char *name = file->datacentre;
-    if (name == NULL && loader->scenario->edition < 2)
-        return;
     struct host_set nodes = loader_hosts(loader, "nodes", name == NULL ? group->nodes : "all");
     group->datacentres = scenario_keep(loader->scenario, cluster->node_count, sizeof name);
     for (uint32_t i = 0; i < cluster->node_count; i++) {

@@ -9,14 +9,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* The ring of edition 1, which is quick to simulate but uneven. */
-enum { PARTITIONS_DEFAULT = 64, VNODES_DEFAULT = 16, PARTITIONS_PER_NODE = 4 };
-enum { EDITION_1_REPAIR_RATE = 64 << 20 };
+enum { VNODES_MIN = 16, PARTITIONS_PER_NODE = 4 };
 
 static uint32_t default_partitions(const struct scenario *scenario) {
     uint32_t nodes = scenario->cluster.node_count;
-    uint32_t partitions =
-        scenario->edition >= 2 ? scenario_default_node()->partition_count : PARTITIONS_DEFAULT;
+    uint32_t partitions = scenario_default_node()->partition_count;
     while (nodes > SCENARIO_NODES_FEW && partitions < PARTITIONS_PER_NODE * nodes)
         partitions *= 2;
     return partitions;
@@ -26,9 +23,7 @@ static uint32_t default_partitions(const struct scenario *scenario) {
 static uint32_t default_vnodes(const struct scenario *scenario) {
     const struct node_config *real = scenario_default_node();
     uint32_t partitions = min_u32(scenario->cluster.node.partition_count, real->partition_count);
-    return scenario->edition < 2
-               ? VNODES_DEFAULT
-               : max_u32(VNODES_DEFAULT, real->vnodes * partitions / real->partition_count);
+    return max_u32(VNODES_MIN, real->vnodes * partitions / real->partition_count);
 }
 
 /* The path must name the keyspace: loader_enter() was called. */
@@ -387,10 +382,8 @@ void scenario_load_cluster(struct loader *loader, const struct scenario_file *fi
         loader_distribution(loader, "step_cost", from->step_cost, &scenario->world.step_cost);
     }
     cluster->node.partition_count = default_partitions(scenario);
-    if (scenario->edition < 2)
-        cluster->node.repair_rate = EDITION_1_REPAIR_RATE;
     name_nodes(scenario);
-    cluster->forms_first = cluster->has_flow_control = scenario->edition >= 2;
+    cluster->forms_first = cluster->has_flow_control = true;
     if (from != NULL) {
         if (from->forms_first != NULL)
             cluster->forms_first = *from->forms_first;

@@ -127,30 +127,12 @@ static void check_coordinators(struct loader *loader) {
     }
 }
 
-/* A client waits for its answer before it asks again. */
-static void check_rates(struct loader *loader) {
-    const struct scenario *scenario = loader->scenario;
-    uint64_t round_trip = 2 * distribution_least(&scenario->world.link.latency);
-    for (uint32_t i = 0; round_trip > 0 && i < scenario->group_count; i++) {
-        const struct client_group *group = &scenario->groups[i];
-        uint64_t most = 1000000000u / round_trip * (group->count / client_group_owners(group));
-        loader_enter(loader, "clients[%u]", i);
-        if (group->pool_size == 0 && group->rate_millis / 1000 > most)
-            LOADER_REFUSE_AS(
-                loader, BECAUSE(CONFIG_UNREACHABLE_RATE), "rate",
-                "cannot be reached: a client does at most %llu operations a second over "
-                "these links, so take more clients or in_flight",
-                (unsigned long long)most);
-    }
-}
-
 void scenario_refuse_contradictions(struct loader *loader, const struct scenario_file *file) {
     const struct scenario *scenario = loader->scenario;
     if (loader->failed)
         return;
     check_copies(loader, file->cluster);
     check_datacentres(loader, file->cluster);
-    check_rates(loader);
     check_coordinators(loader);
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
         loader_enter(loader, "faults[%u]", i);

@@ -99,8 +99,7 @@ static double count_requests(const struct scenario *scenario, const struct objec
         }
         count += (double)(group->rate_millis +
                           (group->ramp_millis != 0 ? group->ramp_millis : group->rate_millis)) /
-                 2 / 1000 * client_group_owners(group) * seconds(stop - group->start.nanoseconds) *
-                 wanted / all;
+                 2 / 1000 * group->count * seconds(stop - group->start.nanoseconds) * wanted / all;
     }
     return count;
 }
@@ -236,7 +235,6 @@ void scenario_append_doubts(const struct scenario *scenario, struct buffer *to) 
         doubt_ramps(scenario, i, to);
     }
     doubt_ramp_shape(scenario, to);
-    scenario_append_edition_doubt(scenario, to);
 }
 
 static void append_without_numbers(struct bytes text, struct buffer *to) {

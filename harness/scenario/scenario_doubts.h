@@ -14,8 +14,6 @@
 void scenario_append_doubts(const struct scenario *scenario, struct buffer *to);
 /* Appends only the doubts about the simulated world. */
 void scenario_append_world_doubts(const struct scenario *scenario, struct buffer *to);
-/* One line, if the model of edition 1 decides a bound or an objective (scenario_edition.c). */
-void scenario_append_edition_doubt(const struct scenario *scenario, struct buffer *to);
 /* Keeps the lines that another draw of the same file has too, whatever their numbers are. */
 void scenario_keep_common_doubts(const struct scenario *other, struct buffer *doubts);
 /* Whether the node has a data centre, and no earlier node has the same. */

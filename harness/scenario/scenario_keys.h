@@ -12,6 +12,9 @@
 #ifndef DUNLIN_HARNESS_SCENARIO_KEYS_H
 #define DUNLIN_HARNESS_SCENARIO_KEYS_H
 
+/* The only value of `edition`. Files may name it, but it has no effect, and nothing offers it. */
+enum { SCENARIO_EDITION = 2 };
+
 /* scenario_forms.c has the pattern of each form. */
 enum text_form {
     A_DURATION,

@@ -53,8 +53,11 @@ static void load_parts(struct loader *loader, const struct scenario_file *file) 
     if (file->seed_offset != NULL &&
         !decimal_parse_whole(bytes_of_text(file->seed_offset), &scenario->seed_offset))
         loader_refuse(loader, "seed_offset", "is no whole number of 64 bits");
-    world_defaults_fill(&scenario->world);
-    scenario_load_edition(loader, file);
+    if (file->edition != NULL && *file->edition != SCENARIO_EDITION)
+        loader_refuse(loader, "edition",
+                      "there is only one model of the world: remove this key. The release notes "
+                      "(docs/releases.md) say how to keep the values of edition 1");
+    scenario_default_world(&scenario->world);
     scenario->spelling = (enum spelling)loader_choice(loader, "spelling", file->spelling,
                                                       SPELLING_WORDS, SPELLING_COMMANDS);
     scenario_load_cluster(loader, file);

@@ -64,7 +64,7 @@ static uint64_t bytes_of_copy(const struct scenario *scenario, const struct clie
 static uint64_t bytes_of_preloads(const struct scenario *scenario) {
     const struct scenario_cluster *cluster = &scenario->cluster;
     uint64_t bytes = 0;
-    for (uint32_t i = 0; scenario->edition >= 2 && i < scenario->group_count; i++) {
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
         const struct client_group *group = &scenario->groups[i];
         bytes +=
             bytes_of_copy(scenario, group) * group->keys *

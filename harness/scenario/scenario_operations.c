@@ -142,6 +142,8 @@ static void load_operation(struct loader *loader, const struct operation_file *f
     to->client = host - nodes;
     if (scenario_group_of(scenario, to->client)->distribution == KEYS_FRESH)
         loader_refuse(loader, "client", "draws its own operations, because its keys are fresh");
+    if (scenario_group_of(scenario, to->client)->preloads)
+        loader_refuse(loader, "client", "draws its own operations, because it preloads");
     to->value_size = (uint32_t)size;
     load_key(loader, file, to);
     load_terms(loader, file, to);

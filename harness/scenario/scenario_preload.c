@@ -3,8 +3,8 @@
  *     0     the cluster forms     preloads     they settle     all else
  *     |---------------------------|------------|---------------|--------------------->
  *
- * In edition 2, each gets a rate that the cluster can bear, so its end is known beforehand. If the
- * file has anything happen before that, all its times are put off by whole seconds. */
+ * Each gets a rate that the cluster can bear, so its end is known beforehand. If the file has
+ * anything happen before that, all its times are put off by whole seconds. */
 #include "harness/scenario/scenario_units.h"
 
 enum { SECOND = 1000000000, FORMING_SECONDS = 2, SETTLING_SECONDS = 2 };
@@ -97,7 +97,7 @@ static void preload_first(struct scenario *scenario) {
     first = least(first, first_fault(scenario));
     if (first <= end)
         put_off(scenario, ((end - first) / SECOND + 1) * SECOND);
-    scenario->world.unlimited_until = scenario->world.free_until = (struct instant){end};
+    scenario->world.free_until = (struct instant){end};
 }
 
 /* A stored counter's value names its key, and 63 bits have room for only so many. */
@@ -123,8 +123,6 @@ void scenario_load_stored(struct loader *loader, const struct client_file *file,
         check_counters(loader, group);
     if (!group->is_stored)
         return;
-    if (loader->scenario->edition < 2)
-        loader_refuse(loader, "stored", "needs edition: 2");
     if (group->preloads || group->distribution == KEYS_FRESH || file->program != NULL ||
         group->application == APPLICATION_LOCK || group->application == APPLICATION_RATE_LIMIT)
         loader_refuse(loader, "stored",
@@ -154,10 +152,8 @@ void scenario_plan_preloads(struct scenario *scenario) {
     bool preloads = false;
     for (uint32_t i = 0; i < scenario->group_count; i++)
         preloads |= scenario->groups[i].preloads;
-    if (preloads && scenario->edition >= 2)
+    if (preloads)
         preload_first(scenario);
     else if (scenario_has_stored_keys(scenario))
         form_first(scenario);
-    else if (preloads && first_start(scenario) < scenario->duration.nanoseconds)
-        scenario->world.unlimited_until.nanoseconds = first_start(scenario);
 }

@@ -233,11 +233,21 @@ static json_t *common_definitions(void) {
         {"several", several}, {"fault_kinds", fault_kinds()});
 }
 
+/* Editors accept `edition` as they do an alias, and do not offer it. */
+static void hide_edition(json_t *definitions) {
+    json_t *scenario = json_object_get(definitions, "scenario");
+    json_object_del(definitions, "scenario.edition");
+    json_object_del(json_object_get(scenario, "properties"), "edition");
+    json_set(json_object_get(scenario, "patternProperties"), "^edition$",
+             JSON_OBJECT_OF({"const", json_integer(SCENARIO_EDITION)}));
+}
+
 /* A line for each definition, so that a change of the file shows what it is about. */
 void scenario_schema_append(struct buffer *to) {
     struct writer writer = {.definitions = common_definitions()};
     char name[NAME_SIZE] = "scenario";
     name_mapping(&writer, scenario_file_fields(), name);
+    hide_edition(writer.definitions);
     text_append(to,
                 "{\"$schema\": \"http://json-schema.org/draft-07/schema#\",\n"
                 "\"title\": \"A scenario of dunlin-sim\",\n"

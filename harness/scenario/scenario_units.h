@@ -90,10 +90,11 @@ void loader_expected_marks(struct loader *loader, const struct expect_file *file
 /* A duration or a range of them, as milliseconds (scenario_operations.c). */
 void loader_ttl(struct loader *loader, const char *text, struct value_range *milliseconds);
 
-/* The parts of a file, each in its own source. */
-/* Before all others, because it gives them their defaults (scenario_edition.c). */
-void scenario_load_edition(struct loader *loader, const struct scenario_file *file);
+/* The hardware of a file that says nothing about it (scenario_hardware.c). */
+void scenario_default_world(struct world_defaults *world);
 struct work_cost scenario_default_work_cost(const struct scenario *scenario);
+
+/* The parts of a file, each in its own source. */
 /* After all others, because it puts their times off (scenario_preload.c). */
 void scenario_plan_preloads(struct scenario *scenario);
 /* After the rest of the group (the same file). */

@@ -17,59 +17,14 @@ static struct host_set hosts_of(const struct scenario *scenario, const char *nam
     return set;
 }
 
-/* In this data centre; with null, in any. */
-static uint32_t count_nodes(const struct scenario *scenario, const struct host_set *set,
-                            const char *datacentre) {
+static uint32_t count_nodes(const struct scenario *scenario, const struct host_set *set) {
     uint32_t count = 0;
     for (uint32_t i = 0; i < scenario->cluster.node_count; i++)
-        count +=
-            host_set_has(set, i) &&
-            (datacentre == NULL || strcmp(scenario->cluster.nodes[i].datacentre, datacentre) == 0);
+        count += host_set_has(set, i);
     return count;
 }
 
 /* --- faults ----------------------------------------------------------------------------------- */
-
-/* Whether the fault cuts the client's data centre off, and leaves the client out. */
-static bool lets_cross(const struct scenario *scenario, const struct scenario_fault *fault,
-                       const char *datacentre, uint32_t client) {
-    if (scenario->edition >= 2)
-        return false;
-    if (fault->kind == FAULT_DATACENTRE_OUTAGE)
-        return fault->how == OUTAGE_NETWORK && strcmp(fault->datacentre, datacentre) == 0;
-    const char *const ends[] = {fault->from, fault->to};
-    const char *const *sides = fault->kind == FAULT_FLAP ? ends : fault->groups;
-    struct host_set all = hosts_of(scenario, "all");
-    uint32_t nodes = count_nodes(scenario, &all, datacentre), named = 0;
-    bool is_a_side = false, has_rest = false, names_client = false, names_place = false;
-    for (uint32_t i = 0; i < (fault->kind == FAULT_FLAP ? 2 : fault->group_count); i++) {
-        struct host_set side = hosts_of(scenario, sides[i]);
-        named += count_nodes(scenario, &side, datacentre);
-        is_a_side |= count_nodes(scenario, &side, datacentre) == nodes &&
-                     count_nodes(scenario, &side, NULL) < scenario->cluster.node_count;
-        has_rest |= side.rest;
-        names_place |=
-            name_set_has_term(sides[i], "datacentre") || name_set_has_term(sides[i], "datacenter");
-        names_client |= host_set_has(&side, client);
-    }
-    return !names_client && (is_a_side || (names_place && has_rest && named == 0));
-}
-
-static void doubt_crossing(const struct scenario *scenario, uint32_t index, struct buffer *to) {
-    uint32_t host = scenario->cluster.node_count;
-    for (uint32_t i = 0; i < scenario->group_count; host += scenario->groups[i++].count) {
-        const struct client_group *group = &scenario->groups[i];
-        const char *datacentre = group->datacentre_count > 0 ? group->datacentres[0] : NULL;
-        if (datacentre == NULL || !lets_cross(scenario, &scenario->faults[index], datacentre, host))
-            continue;
-        struct host_set asked = hosts_of(scenario, group->nodes);
-        if (count_nodes(scenario, &asked, NULL) > count_nodes(scenario, &asked, datacentre))
-            append_format(to,
-                          "faults[%u]: the clients '%s' stand in %s, but still reach the nodes "
-                          "beyond this cut: in a partition, \"region:%s\" includes them\n",
-                          index, group->name, datacentre, datacentre);
-    }
-}
 
 static bool parts_nobody(const struct scenario *scenario, const struct scenario_fault *fault) {
     uint32_t sides = 0, nodes = 0;
@@ -77,7 +32,7 @@ static bool parts_nobody(const struct scenario *scenario, const struct scenario_
     for (uint32_t i = 0; i < fault->group_count; i++) {
         struct host_set side = hosts_of(scenario, fault->groups[i]);
         sides += host_set_count(&side) > 0;
-        nodes += count_nodes(scenario, &side, NULL);
+        nodes += count_nodes(scenario, &side);
         has_rest |= side.rest;
     }
     return fault->group_count > 0 && sides + (has_rest && nodes < scenario->cluster.node_count) < 2;
@@ -86,13 +41,11 @@ static bool parts_nobody(const struct scenario *scenario, const struct scenario_
 static bool hits_nobody(const struct scenario *scenario, const struct scenario_fault *fault) {
     struct host_set hosts = hosts_of(scenario, fault->nodes);
     return fault->nodes != NULL && !fault->when.is_set && !host_set_has(&hosts, HOST_MASTER) &&
-           count_nodes(scenario, &hosts, NULL) == 0 &&
-           !fault_hits_clients(scenario, fault->kind, &hosts);
+           count_nodes(scenario, &hosts) == 0 && !fault_hits_clients(scenario, fault->kind, &hosts);
 }
 
 static void doubt_fault(const struct scenario *scenario, uint32_t index, struct buffer *to) {
     const struct scenario_fault *fault = &scenario->faults[index];
-    doubt_crossing(scenario, index, to);
     if (parts_nobody(scenario, fault))
         append_format(to, "faults[%u].groups: only one of them has hosts, so it does nothing\n",
                       index);

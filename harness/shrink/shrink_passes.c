@@ -48,7 +48,7 @@ bool shrink_begin(struct shrinking *shrinking, const struct scenario *scenario) 
         return false;
     shrinking->harshest = harshness_allowed(scenario, outcome->result.signature.is_claim);
     struct tree *written = write_first_run(shrinking, scenario);
-    if (written != NULL && outcome->result.signature.is_claim && scenario->edition >= 2)
+    if (written != NULL && outcome->result.signature.is_claim)
         harshness_spare_start(&shrinking->harshest, written);
     /* Written out, a run draws other latencies, and may pass. A costly one is left to the search.
      * What the other build fails from the start, no pass can mend. */

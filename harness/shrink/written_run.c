@@ -50,7 +50,7 @@ static void write_clients(const struct scenario *scenario, const struct tree *fr
         if (scenario->groups[i].pool_size != 0)
             tree_set_number(group, "in_flight", scenario->groups[i].pool_size);
         /* They decide where its clients stand. */
-        if (scenario->edition >= 2 && scenario->groups[i].datacentre_count > 0)
+        if (scenario->groups[i].datacentre_count > 0)
             tree_set(group, "nodes", tree_text(from->children[i], "nodes"));
         for (size_t j = 0; j < sizeof KEPT / sizeof KEPT[0]; j++) {
             const struct tree *kept = tree_find(from->children[i], KEPT[j]);
@@ -103,9 +103,9 @@ void written_operations_put(const struct scenario *scenario, const struct writte
 
 struct tree *written_run(const struct scenario *scenario, uint64_t seed,
                          const struct written_operations *log, struct instant end) {
-    static const char *const KEPT[] = {"name",        "edition",  "duration", "converge_within",
-                                       "seed_offset", "spelling", "cluster",  "network",
-                                       "disk",        "measured"};
+    static const char *const KEPT[] = {"name",        "duration", "converge_within",
+                                       "seed_offset", "spelling", "cluster",
+                                       "network",     "disk",     "measured"};
     struct tree *from = tree_read_scenario(buffer_bytes(&scenario->text));
     struct tree *to = tree_new(TREE_MAPPING, NULL, NULL);
     for (size_t i = 0; i < sizeof KEPT / sizeof KEPT[0]; i++) {

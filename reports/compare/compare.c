@@ -114,7 +114,7 @@ static bool add_variant(struct compare *compare, const char *path, struct buffer
         const struct client_group *group = &scenario->groups[i];
         if (!client_group_is_load(group))
             continue;
-        variant->rate += (double)group->rate_millis / 1000 * client_group_owners(group);
+        variant->rate += (double)group->rate_millis / 1000 * group->count;
         compare->has_throughput |= group->rate_millis == 0 && scenario->operation_count == 0;
     }
     scenario_destroy(scenario);

@@ -182,8 +182,8 @@ function merkleChapter({merkle: run}) {
     ],
     change: {
       run,
-      from: "keys: 3,",
-      to: "keys: 100,",
+      from: "rate: 3,",
+      to: "rate: 100,",
       why: "Let n2 miss 100 writes. The cost grows with the difference.",
       opens: "--view repair --from 8s",
     },

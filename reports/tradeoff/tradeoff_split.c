@@ -72,7 +72,7 @@ void split_arrange(struct split *split, struct scenario *copy) {
     copy->duration.nanoseconds = times.end;
     copy->faults = &split->fault;
     copy->fault_count = 1;
-    copy->world.free_until = copy->world.unlimited_until = (struct instant){0};
+    copy->world.free_until = (struct instant){0};
     copy->group_count = copy->operation_count = 0;
     for (uint32_t side = 0; side < 2; side++) {
         for (uint32_t i = 0; i < cluster->node_count; i++) {

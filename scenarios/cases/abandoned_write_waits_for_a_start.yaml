@@ -4,7 +4,6 @@
 # - paused_for.nanoseconds < history->scenario->cluster.node.request_timeout.nanoseconds
 # + false
 name: abandoned_write_waits_for_a_start
-edition: 2
 seed_offset: 547509
 duration: 327ms
 converge_within: 201s
@@ -39,12 +38,8 @@ cluster:
   scan: cluster
   restart_after_halt: 1500ms
   store: {sync: interval, sync_interval: 84ms, log_segment: 16KiB, table: 8KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
   forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 10s, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 10s, link: {latency: {low: 300us}}}
 disk:
   sync_latency: {low: 37ms}
   unsynced: lost

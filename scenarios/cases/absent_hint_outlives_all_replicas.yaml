@@ -5,7 +5,6 @@
 # + if (false)
 # proof: tests/planted/absent_hints_not_awaited.patch
 name: absent_hint_outlives_all_replicas
-edition: 2
 duration: 13557ms
 converge_within: 120s
 cluster:

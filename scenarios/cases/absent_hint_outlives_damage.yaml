@@ -5,7 +5,6 @@
 # + if (false)
 # proof: tests/planted/absent_hints_not_awaited.patch
 name: absent_hint_outlives_damage
-edition: 2
 seed_offset: 114
 duration: 16s
 cluster:
@@ -19,12 +18,6 @@ cluster:
   handoff_interval: 300ms
   anti_entropy_interval: 200ms
   store: {memtable: 2KiB, block: 256}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: writer, count: 2, nodes: n1, start: 3500ms, stop: 4500ms, rate: 60, distribution: fresh, key_prefix: f, keys: 100, mix: {set: 1}}
   - {name: deleter, count: 1, nodes: n2, start: 6s, rate: 20, keys: 40, mix: {remove: 1}}

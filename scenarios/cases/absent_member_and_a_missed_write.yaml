@@ -2,7 +2,6 @@
 # session brings them, so no round may end before that.
 # proof: tests/planted/absent_round_without_sessions.patch
 name: absent_member_and_a_missed_write
-edition: 2
 duration: 24s
 cluster:
   nodes: 5
@@ -15,12 +14,6 @@ cluster:
   handoff_interval: 0
   anti_entropy_interval: 3s
   read_repair: false
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: writer, count: 2, node: any, start: 9s, stop: 16s, rate: 30, distribution: fresh, key_prefix: f, keys: 300, mix: {set: 1}}
   - {name: deleter, count: 1, node: any, rate: 5, keys: 40, mix: {remove: 1}}

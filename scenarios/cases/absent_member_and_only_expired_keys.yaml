@@ -3,7 +3,6 @@
 # - leaves_out_dead && expiry_lag_milliseconds(node) > 0
 # + false
 name: absent_member_and_only_expired_keys
-edition: 2
 duration: 21s
 cluster:
   nodes: 6
@@ -15,12 +14,6 @@ cluster:
   handoff_interval: 300ms
   anti_entropy_interval: 400ms
   keyspace: {dw: 0}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {count: 1, node: any, start: 6s, stop: 7s, rate: 20, keys: 40, ttl: 200ms..1s, mix: {set: 1}}
 faults:

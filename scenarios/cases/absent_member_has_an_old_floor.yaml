@@ -2,7 +2,6 @@
 # By the floor of n4 it would mint writes that the other replicas take for deleted.
 # proof: tests/planted/absent_floor_of_any_member.patch
 name: absent_member_has_an_old_floor
-edition: 2
 duration: 14s
 cluster:
   nodes: 4
@@ -14,12 +13,6 @@ cluster:
   dead_after: 200ms
   handoff_interval: 300ms
   anti_entropy_interval: 200ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: deleter, count: 1, nodes: n2, stop: 9s, rate: 10, keys: 40, mix: {remove: 1}}
   - {name: writer, count: 2, nodes: n1, start: 11s, rate: 20, distribution: fresh, key_prefix: f, keys: 100, mix: {set: 1}}

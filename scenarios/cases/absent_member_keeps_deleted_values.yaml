@@ -2,7 +2,6 @@
 # damage makes every replica forget what it knew, and nothing else would reject the hints.
 # proof: tests/planted/absent_keeper_not_awaited.patch
 name: absent_member_keeps_deleted_values
-edition: 2
 duration: 17s
 cluster:
   nodes: 4
@@ -15,12 +14,6 @@ cluster:
   handoff_interval: 300ms
   anti_entropy_interval: 200ms
   store: {memtable: 2KiB, block: 256}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: writer, count: 2, nodes: n1, start: 3500ms, stop: 4500ms, rate: 30, keys: 30, mix: {set: 1}}
   - {name: deleter, count: 1, nodes: n2, start: 6s, stop: 8s, rate: 40, keys: 30, mix: {remove: 1}}

@@ -2,7 +2,6 @@
 # the last copies. Deletes go on, but the partition must not collect before n4 is back.
 # proof: tests/planted/absent_hints_not_awaited.patch
 name: absent_member_keeps_the_last_copy
-edition: 2
 duration: 16s
 cluster:
   nodes: 4
@@ -14,12 +13,6 @@ cluster:
   dead_after: 200ms
   handoff_interval: 300ms
   anti_entropy_interval: 200ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: writer, count: 2, nodes: n1, start: 3500ms, stop: 4500ms, rate: 60, distribution: fresh, key_prefix: f, keys: 100, mix: {set: 1}}
   - {name: deleter, count: 1, nodes: n2, start: 6s, rate: 10, keys: 40, mix: {remove: 1}}

@@ -3,7 +3,6 @@
 # proof: harness/judge/claims/claims_quorum.c
 # - && !asked.precedes_move
 name: acknowledged_just_before_a_move
-edition: 2
 duration: 1429ms
 converge_within: 214200ms
 seed_offset: 70406
@@ -25,12 +24,7 @@ cluster:
   ask_all: true
   restart_after_halt: 330ms
   store: {sync: always, sync_interval: 80ms, log_segment: 64KiB, compression: none}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 4800ms, host_bandwidth: 0}
+network: {connection_timeout: 4800ms}
 disk:
   after_sync_error: shows
   sync_latency: {low: 31ms}

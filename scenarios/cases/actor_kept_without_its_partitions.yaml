@@ -7,19 +7,9 @@
 # - if (changes.loses_keys)
 # + if (false)
 name: actor_kept_without_its_partitions
-edition: 2
 duration: 3120ms
 converge_within: 60s
-cluster:
-  nodes: 4
-  keyspace: {n: 1, dw: 0}
-  gossip_interval: 100ms
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
+cluster: {nodes: 4, keyspace: {n: 1, dw: 0}, gossip_interval: 100ms}
 clients:
   - {name: client, count: 6, keys: 200, context: none}
 operations:
@@ -37,7 +27,7 @@ disk:
   write_latency: {low: 50us}
   sync_latency: {low: 1ms}
   unsynced: lost
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 2}
   - {figure: hints_stored, at_least: 4}

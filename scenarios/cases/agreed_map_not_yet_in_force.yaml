@@ -2,7 +2,6 @@
 # the 1 copies of k0 lie on 1 hosts, and could lie on 3
 # proof: tests/planted/agreed_map_not_yet_in_force.patch
 name: agreed_map_not_yet_in_force
-edition: 2
 duration: 805ms
 converge_within: 180s
 cluster:
@@ -35,16 +34,11 @@ cluster:
     log_spares: 4
     compaction_rate: 1MiB
     compression: none
-  limits: {repair_rate: 64MiB}
+  limits: {}
   clock: {offset: 3883ms, drift_per_million: -17}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
 network:
   connection_timeout: 3050ms
   link: {latency: {low: 40ms}, stall: {low: 1ms, high: 140ms}, flip: 1/10000}
-  host_bandwidth: 0
 disk:
   read_latency: {low: 50us, high: 19ms}
   sync_latency: {low: 500us, high: 15ms}

@@ -5,7 +5,6 @@
 # +
 name: all_members_forget_a_move
 seed_offset: 844394
-edition: 2
 duration: 3263100us
 converge_within: 408s
 cluster:

@@ -4,7 +4,6 @@
 # - return counts_one;
 # + return counts_one && false;
 name: all_members_forget_a_removal
-edition: 2
 duration: 8741636785ns
 converge_within: 282s
 seed_offset: 965685

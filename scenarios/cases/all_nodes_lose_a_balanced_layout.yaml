@@ -4,7 +4,7 @@
 # - was_lost || (has_keys && is_damaged)
 # + false
 name: all_nodes_lose_a_balanced_layout
-seed_offset: 593398
+seed_offset: 593399
 duration: 2883841200ns
 converge_within: 189600ms
 cluster:
@@ -24,14 +24,19 @@ cluster:
   scan: cluster
   restart_after_halt: 780ms
   store: {sync: always, sync_interval: 610ms, log_segment: 16KiB}
-  limits: {requests: 8}
+  limits: {requests: 8, repair_rate: 64MiB}
   node_settings:
     - {nodes: n2, clock: {offset: -2m}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
 network:
   connection_timeout: 4800ms
   link:
     messages:
       - {kinds: read, latency: {kind: pareto, low: 1ms, high: 5s, shape_hundredths: 100}}
+  host_bandwidth: 0
 disk: {sync_latency: {low: 12ms}, after_sync_error: forgets}
 clients:
   - {name: a, count: 6, timeout: 110ms, key_prefix: "fo:", keys: 20, context: none}

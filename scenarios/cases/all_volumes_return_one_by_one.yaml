@@ -7,7 +7,6 @@
 # - claims->has_former_disk = true;
 # + claims->has_former_disk = false;
 name: all_volumes_return_one_by_one
-edition: 2
 duration: 818ms
 converge_within: 120s
 seed_offset: 442862

@@ -3,7 +3,6 @@
 # - is_damaged(judging, history, key, span)
 # + false
 name: backup_finds_rot_first
-edition: 2
 seed_offset: 1
 duration: 48ms
 converge_within: 200760ms
@@ -31,12 +30,7 @@ cluster:
   anti_entropy_interval: 346ms
   read_repair: true
   store: {sync: always, memtable: 16KiB, log_segment: 16KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   sync_latency: {low: 1ms}

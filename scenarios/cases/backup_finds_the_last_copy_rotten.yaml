@@ -3,7 +3,6 @@
 # - lost > 0 && truth_have_last_copies(history, key, harmed, span)
 # + false
 name: backup_finds_the_last_copy_rotten
-edition: 2
 seed_offset: 5
 duration: 147ms
 converge_within: 120s
@@ -12,12 +11,7 @@ cluster:
   keyspace: {n: 2, dw: 0}
   partitions: 4
   store: {sync: interval, log_segment: 16KiB, compression: none}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 6597us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 6597us}}}
 clients:
   - {name: flow, count: 1, key_prefix: f}
 operations:

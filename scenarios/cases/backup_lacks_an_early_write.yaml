@@ -4,7 +4,6 @@
 # - !knows_of_loss && evidence->contents->members[holder->member].standing == STANDING_JOINING
 # + !knows_of_loss
 name: backup_lacks_an_early_write
-edition: 2
 duration: 50ms
 converge_within: 4m
 seed_offset: 718008
@@ -27,12 +26,7 @@ cluster:
   restart_after_halt: 480ms
   store: {sync: always, sync_interval: 100ms, log_segment: 64KiB}
   node_settings: []
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 4800ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 4800ms, link: {latency: {low: 300us}}}
 disk:
   unsynced: drawn
   sector: 64

@@ -4,7 +4,6 @@
 # - leaf_is_wrong(judging, opened, &entry)
 # + false
 name: backup_of_a_wrong_tree
-edition: 2
 duration: 5310ms
 converge_within: 327s
 seed_offset: 271034
@@ -32,12 +31,8 @@ cluster:
     table: 4KiB
     block: 32
   reconnect_after: 85ms
-  limits: {inline_value: 64, repair_rate: 64MiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {connection_timeout: 8500ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+  limits: {inline_value: 64}
+network: {connection_timeout: 8500ms, link: {latency: {low: 300us}}}
 disk:
   sector: 4KiB
   read_latency: {low: 100us}

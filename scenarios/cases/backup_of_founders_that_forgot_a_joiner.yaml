@@ -5,7 +5,6 @@
 # - has_forgotten_members(judging, history, span)
 # + false
 name: backup_of_founders_that_forgot_a_joiner
-edition: 2
 duration: 930ms
 converge_within: 120s
 cluster:
@@ -22,11 +21,6 @@ cluster:
   anti_entropy_interval: 1548ms
   read_repair: false
   store: {sync: always}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: client, count: 1}
 operations:
@@ -43,7 +37,7 @@ disk:
   sync_latency: {low: 20ms}
   unsynced: lost
   write_latency: {low: 50us}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: flushes, at_least: 1}

@@ -4,7 +4,6 @@
 # - may_hide_members(node, &damage)
 # + false
 name: backup_through_a_lost_map
-edition: 2
 seed_offset: 935
 duration: 5399ms
 cluster:
@@ -14,12 +13,6 @@ cluster:
   partitions: 2
   gossip_interval: 50ms
   store: {sync: always, log_segment: 16KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: client, count: 1}
 operations:

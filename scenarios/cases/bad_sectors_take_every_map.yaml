@@ -4,7 +4,6 @@
 # - file->bad_bytes = entry->current->bad_bytes;
 # + file->bad_bytes = 0;
 name: bad_sectors_take_every_map
-edition: 2
 duration: 10103ms
 converge_within: 408s
 seed_offset: 844398

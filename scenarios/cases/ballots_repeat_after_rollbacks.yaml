@@ -4,7 +4,6 @@
 # + false
 name: ballots_repeat_after_rollbacks
 seed_offset: 635291
-edition: 2
 cluster:
   nodes: 4
   keyspace:

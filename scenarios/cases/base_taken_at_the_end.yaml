@@ -2,7 +2,6 @@
 # only what had been promised when it began.
 # proof: tests/planted/base_taken_at_the_end.patch
 name: base_taken_at_the_end
-edition: 2
 duration: 20s
 converge_within: 120s
 cluster:
@@ -13,17 +12,11 @@ cluster:
   gossip_interval: 50ms
   anti_entropy_interval: 500ms
   read_repair: false
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 network:
   link:
     latency: {low: 200ms}
     messages:
       - {kinds: write, latency: {low: 8s}}
-  host_bandwidth: 0
 clients:
   - {count: 4, nodes: n1, failover: false, timeout: 5s, rate: 10, start: 2s, keys: 300, mix: {set: 3, remove: 1}}
 expect: {activity: measured, availability: measured, marks: [session_outlasted_promise]}

@@ -6,7 +6,6 @@
 # - hiders->blind.flags != 0 && sibling_is_older(sibling,
 # + false && sibling_is_older(sibling,
 name: blind_never_settled
-edition: 2
 duration: 120ms
 converge_within: 60s
 cluster:
@@ -20,12 +19,6 @@ cluster:
   anti_entropy_interval: 1s
   node_settings:
     - {nodes: n1, clock: {offset: -300ms}}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: left, count: 1}
   - {name: right, count: 1}
@@ -34,7 +27,7 @@ operations:
   - {at: 100ms, client: left1, set: k0}
   - {at: 110ms, client: right1, read: k0}
 expect: {figures: [{figure: siblings_max, at_most: 1}]}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -3,18 +3,9 @@
 # - sibling_is_older(sibling, &hiders->blind)
 # + !sibling_is_older(sibling, &hiders->blind)
 name: blind_settle_drops_newest
-edition: 2
 duration: 200ms
-cluster:
-  nodes: 2
-  keyspace: {n: 2, r: 2, w: 1, dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {messages: [{kinds: write, latency: {low: 30ms}}]}, host_bandwidth: 0}
+cluster: {nodes: 2, keyspace: {n: 2, r: 2, w: 1, dw: 0}}
+network: {link: {messages: [{kinds: write, latency: {low: 30ms}}]}}
 clients: [{name: client, count: 2}]
 operations:
   - {at: 100ms, client: client1, node: n1, set: k0}

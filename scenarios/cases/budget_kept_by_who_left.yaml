@@ -3,18 +3,9 @@
 # proof: engine/node/client/session/session_room.c
 # - budget_give(budget, BUDGET_LARGE, session->claimed[BUDGET_LARGE]);
 name: budget_kept_by_who_left
-edition: 2
 duration: 1s
-cluster:
-  nodes: 3
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {messages: [{kinds: read_reply, latency: {low: 50ms}}]}, host_bandwidth: 0}
+cluster: {nodes: 3, keyspace: {dw: 0}}
+network: {link: {messages: [{kinds: read_reply, latency: {low: 50ms}}]}}
 clients:
   - {name: writer, count: 1}
   - {name: reader, count: 1, timeout: 30ms}

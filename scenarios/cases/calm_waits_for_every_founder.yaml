@@ -2,20 +2,13 @@
 # proof: harness/judge/oracles/empty_node.c
 # - !history->truth.uptime->nodes[node].has_settled ||
 name: calm_waits_for_every_founder
-edition: 2
 duration: 3s
 cluster:
   request_timeout: 200ms
   gossip_interval: 20ms
   suspect_after: 80ms
   keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
   forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients: [{name: c, count: 1}]
 operations:
   - {at: 2500ms, client: c1, node: n1, get: k0}

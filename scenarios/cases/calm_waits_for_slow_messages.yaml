@@ -3,20 +3,12 @@
 # - action->kind == ACT_CUT || action->kind == ACT_LINK_BACK
 # + action->kind == ACT_CUT
 name: calm_waits_for_slow_messages
-edition: 2
 duration: 2s
 cluster:
   keyspace: {n: 3, r: 3, w: 3, sloppy: false, dw: 0}
   request_timeout: 200ms
   gossip_interval: 20ms
   suspect_after: 80ms
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients: [{name: c, count: 1}]
 operations:
   - {at: 1800ms, client: c1, node: n1, read: k0}

@@ -3,7 +3,6 @@
 # proof: harness/faults/injector_aftermath.c
 # - last_until(injector, now + (delay < most.nanoseconds ? delay : most.nanoseconds) + flush);
 name: calm_waits_for_the_next_disk_try
-edition: 2
 duration: 3300ms
 cluster:
   nodes: 1
@@ -12,13 +11,6 @@ cluster:
   gossip_interval: 20ms
   suspect_after: 80ms
   store: {sync: always, log_segment: 16KiB}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients: [{name: c, count: 1}]
 operations:
   - {at: 510ms, client: c1, set: k0}

@@ -4,7 +4,6 @@
 # availability_permille of during is 1000, and at most 0 is expected
 # proof: tests/planted/centres_each_is_local.patch
 name: centres_each_is_local
-edition: 2
 duration: 110ms
 converge_within: 60s
 cluster:
@@ -13,13 +12,6 @@ cluster:
   node_settings:
     - {nodes: "n1 n2 n3", datacentre: east}
     - {nodes: "n4 n5", datacentre: west}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: readers, count: 1}
   - {name: during, count: 1}

@@ -6,7 +6,6 @@
 # - is_near(site, place->list[i]) != near
 # + is_near(site, place->list[i]) == near
 name: centres_far_replicas_first
-edition: 2
 duration: 459ms
 converge_within: 60s
 cluster:
@@ -17,15 +16,9 @@ cluster:
     - {nodes: n3, datacentre: west}
   keyspace: {dw: 0}
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 network:
   datacentres:
     - {from: east, to: west, link: {latency: {kind: uniform, low: 39ms, high: 42ms}}}
-  host_bandwidth: 0
 clients:
   - {name: west, count: 1, key_prefix: west}
 operations:

@@ -5,7 +5,6 @@
 # -UNAVAILABLE too few replicas can be reached: too few in data centre west
 # proof: tests/planted/centres_local_is_each.patch
 name: centres_local_is_each
-edition: 2
 duration: 11ms
 converge_within: 60s
 cluster:
@@ -14,13 +13,7 @@ cluster:
   node_settings:
     - {nodes: "n1 n2 n3", datacentre: east}
     - {nodes: "n4 n5", datacentre: west}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: 100us..500us}, host_bandwidth: 0}  # also between the data centres
+network: {link: {latency: 100us..500us}}  # also between the data centres
 clients:
   - {name: east, count: 1}
 operations:

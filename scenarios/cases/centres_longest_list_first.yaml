@@ -6,13 +6,13 @@
 # - for (uint32_t total = 1; total <= CENTRE_REPLICAS_MAX; total++) {
 # + for (uint32_t total = CENTRE_REPLICAS_MAX; total > 0; total--) {
 name: centres_longest_list_first
-duration: 5ms
+duration: 105ms
 converge_within: 180s
 cluster:
   nodes: 7
-  keyspace: {n: {east: 1, west: 4}, r: 2, w: all, sloppy: false, strict: true}
+  keyspace: {n: {east: 1, west: 4}, r: 2, w: all, sloppy: false, strict: true, dw: 0}
   keyspaces:
-    - {prefix: k1, n: {west: 1}}
+    - {prefix: k1, n: {west: 1}, dw: 0}
   node_settings:
     - {nodes: all, datacentre: west}
     - {nodes: n2..n4, datacentre: east}
@@ -31,7 +31,7 @@ network: {connection_timeout: 662ms, datacentres: [], link: {latency: {low: 300u
 clients:
   - {name: client_b, count: 1}
 operations:
-  - {at: 1ms, client: client_b1, set: k1}
+  - {at: 101ms, client: client_b1, set: k1}
 expect: {activity: measured}
 disk:
   read_latency: {low: 100us}

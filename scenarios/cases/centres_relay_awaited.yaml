@@ -4,7 +4,6 @@
 # figures: write_microseconds_p99 of the run is 314572, and at most 250000 is expected
 # proof: tests/planted/centres_relay_awaited.patch
 name: centres_relay_awaited
-edition: 2
 duration: 400ms
 converge_within: 60s
 cluster:
@@ -17,16 +16,10 @@ cluster:
     - {nodes: "n1 n2 n3", datacentre: east}
     - {nodes: "n4 n5 n6", datacentre: west}
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 network:
   datacentres:
     - {from: east, to: west, link: {latency: {low: 8ms, high: 12ms}}}
   link: {latency: {low: 300us}}
-  host_bandwidth: 0
 clients:
   - {name: east, count: 1}
 operations:

@@ -4,7 +4,6 @@
 # - count_in(round, holders, own) + quorum->r >
 # + count_in(round, holders, own) + quorum->r >=
 name: centres_strict_read_early
-edition: 2
 seed_offset: 1
 duration: 900ms
 cluster:
@@ -15,12 +14,7 @@ cluster:
     - {nodes: n1..n5, datacentre: east}
     - {nodes: n6, datacentre: west}
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {messages: [{kinds: write, latency: {low: 30ms}}]}, host_bandwidth: 0}
+network: {link: {messages: [{kinds: write, latency: {low: 30ms}}]}}
 clients:
   - {name: writer, nodes: n1..n5, keys: 1, start: 700ms, mix: {set: 1}}
   - {name: reader, count: 4, nodes: n1..n5, node: any, keys: 1, start: 700ms, mix: {read: 1}}

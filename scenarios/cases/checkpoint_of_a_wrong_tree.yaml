@@ -3,7 +3,6 @@
 # proof: harness/faults/archivist.c
 # - injector->nodes[node].trees.key_count == 0 &&
 name: checkpoint_of_a_wrong_tree
-edition: 2
 duration: 144ms
 converge_within: 222600ms
 seed_offset: 1514
@@ -29,12 +28,7 @@ cluster:
   scan: cluster
   restart_after_halt: 160ms
   store: {sync: interval, sync_interval: 37ms, log_segment: 16KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 1700ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 1700ms, link: {latency: {low: 300us}}}
 disk:
   unsynced: drawn
   read_latency: {low: 100us}

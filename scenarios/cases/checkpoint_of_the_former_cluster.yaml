@@ -5,7 +5,6 @@
 # - injector->nodes[node].had_old_disk || is_removed
 # + is_removed
 name: checkpoint_of_the_former_cluster
-edition: 2
 duration: 2245200us
 converge_within: 348s
 seed_offset: 659819
@@ -29,12 +28,7 @@ cluster:
   read_repair: true
   restart_after_halt: 690ms
   store: {sync: interval, sync_interval: 1s, log_segment: 16KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 1400ms, host_bandwidth: 0}
+network: {connection_timeout: 1400ms}
 disk: {after_sync_error: forgets}
 clients:
   - {name: a, count: 6, key_prefix: "nb:", keys: 20, context: last}

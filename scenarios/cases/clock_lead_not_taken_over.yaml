@@ -4,7 +4,6 @@
 # replica_monotone: n2 held #4 of c0, and holds neither it nor what superseded it any more, but #3
 # proof: tests/planted/clock_lead_not_taken_over.patch
 name: clock_lead_not_taken_over
-edition: 2
 duration: 1473ms
 cluster:
   clock_bound: 0
@@ -13,11 +12,6 @@ cluster:
   node_settings:
     - {nodes: n1, clock: {offset: 20s}}
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 1, key_prefix: c}
   - {name: fast, count: 1, key_prefix: x, keys: 5}
@@ -30,7 +24,7 @@ faults:
   - {at: 100ms, kind: crash, nodes: n2, for: 100ms, how: kill}
   - {at: 110ms, kind: partition, for: 1360ms, groups: [n1, "n2 n3"]}
   - {at: 116ms, kind: crash, nodes: n3, for: 6ms, how: kill}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

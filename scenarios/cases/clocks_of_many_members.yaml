@@ -4,7 +4,6 @@
 # - clock_skew_ask(node);
 # + {}
 name: clocks_of_many_members
-edition: 2
 duration: 16s
 cluster:
   nodes: 64
@@ -13,13 +12,6 @@ cluster:
   suspect_after: 1s
   anti_entropy_interval: 500ms
   keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {count: 1, node: any, start: 1s, rate: 20, keys: 50000, ttl: 200ms, mix: {set: 1}}
 expect:

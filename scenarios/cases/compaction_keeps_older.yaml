@@ -8,7 +8,6 @@
 # + return order < 0 || (order == 0 && left->source > right->source);
 name: compaction_keeps_older
 seed_offset: 10
-edition: 2
 duration: 3301ms
 converge_within: 90s
 cluster: {partitions: 64,

@@ -3,7 +3,6 @@
 # - action_is(action, ACTION_COMPARES) && is_about_value(reply)
 # + false
 name: comparison_meets_siblings
-edition: 2
 duration: 440ms
 converge_within: 372s
 seed_offset: 235011
@@ -47,12 +46,7 @@ cluster:
     block: 256
   node_settings:
     - {nodes: n1, clock: {offset: -2s}}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 4200ms, link: {latency: {low: 17ms}}, host_bandwidth: 0}
+network: {connection_timeout: 4200ms, link: {latency: {low: 17ms}}}
 disk: {read_latency: {low: 5400us}, sync_latency: {low: 24800us}, write_latency: {low: 50us}}
 clients:
   - {name: b, count: 2, key_prefix: "ea:", keys: 200}

@@ -1,18 +1,8 @@
 # With r: 1 the first replica's own answer is enough for INCR, and not for SET NX.
 # proof: tests/planted/condition_reads_r_only.patch
 name: condition_reads_r_only
-edition: 2
 duration: 1s
-cluster:
-  nodes: 3
-  keyspace: {n: 3, r: 1, w: 1, sloppy: false, dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, keyspace: {n: 3, r: 1, w: 1, sloppy: false, dw: 0}}
 clients: [{name: client, keys: 1}]
 operations:
   - {at: 500ms, client: client1, setnx: k0, reply: ok}

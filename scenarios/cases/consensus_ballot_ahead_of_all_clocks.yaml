@@ -4,7 +4,6 @@
 # - needed += truth_clock_skew(run->history, WHOLE_RUN);
 # + ;
 name: consensus_ballot_ahead_of_all_clocks
-edition: 2
 seed_offset: 785245
 cluster:
   nodes: 5
@@ -38,9 +37,6 @@ cluster:
   reconnect_after: 295ms
   founders: 4
   step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
   limits: {repair_rate: 64MiB}
 clients:
   - name: a

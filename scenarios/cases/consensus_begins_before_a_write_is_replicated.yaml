@@ -4,7 +4,6 @@
 # - if (keyspace_is_in_changeover(place->keyspace))
 # + if (false)
 name: consensus_begins_before_a_write_is_replicated
-edition: 2
 duration: 3s
 cluster:
   nodes: 4
@@ -13,12 +12,7 @@ cluster:
   gossip_interval: 100ms
   anti_entropy_interval: 500ms
   keyspace: {n: 3, r: 2, w: 2, dw: 2, sloppy: false, strict: true, atomicity: best_effort}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 1ms}}, host_bandwidth: 0}
+network: {link: {latency: {low: 1ms}}}
 clients:
   - {name: c, count: 3, key_prefix: k, keys: 1}
 operations:

@@ -2,7 +2,6 @@
 # proof: harness/judge/truth/causality.c
 # - !may_miss &&
 name: consensus_context_outlasts_the_mode
-edition: 2
 duration: 7145257537ns
 converge_within: 8m
 seed_offset: 821050
@@ -16,11 +15,6 @@ cluster:
   anti_entropy_interval: 500ms
   store: {log_segment: 64KiB, compression: none, memtable: 2048, cache: 2048, block: 2048}
   keyspace: {dw: 0}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: flow, count: 2, key_prefix: kf, keys: 60, context: last}
 operations:
@@ -50,7 +44,7 @@ faults:
   - {at: 4787977915ns, kind: audit}
   - {at: 5124977915ns, kind: audit}
 expect: {activity: off, marks: [paxos_promise_carries_vote, tree_fetched_whole, map_skipped]}
-network: {link: {latency: {low: 880us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 880us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

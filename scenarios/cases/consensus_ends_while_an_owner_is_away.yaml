@@ -4,7 +4,6 @@
 # - if (keyspace_is_in_changeover(place->keyspace))
 # + if (false)
 name: consensus_ends_while_an_owner_is_away
-edition: 2
 duration: 9s
 cluster:
   nodes: 4
@@ -15,12 +14,7 @@ cluster:
   gossip_interval: 100ms
   anti_entropy_interval: 500ms
   keyspace: {linearizable: true}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 1ms}}, host_bandwidth: 0}
+network: {link: {latency: {low: 1ms}}}
 clients:
   - {name: c, count: 3, key_prefix: k, keys: 1}
 operations:

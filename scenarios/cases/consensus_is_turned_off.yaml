@@ -3,7 +3,6 @@
 # - roles.standing.after->linearizable && !has_most
 # + !has_most
 name: consensus_is_turned_off
-edition: 2
 seed_offset: 218130
 duration: 3786740842ns
 converge_within: 194400ms
@@ -37,10 +36,7 @@ cluster:
   founders: 4
   step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 450ms, link: {latency: {low: 288us}}, host_bandwidth: 0}
+network: {connection_timeout: 450ms, link: {latency: {low: 288us}}}
 disk:
   write_latency: {low: 100us, high: 5300us}
   read_latency: {low: 1ms, high: 26ms}

@@ -4,7 +4,6 @@
 # - if (!write_replaces_earlier(history, write))
 # + if (!write->blind)
 name: consensus_keeps_one_sibling
-edition: 2
 duration: 6310ms
 seed_offset: 11
 converge_within: 180s

@@ -4,7 +4,6 @@
 # - is_answered && !write->is_of_flush
 # + is_answered
 name: consensus_key_is_flushed
-edition: 2
 duration: 200ms
 converge_within: 1s
 seed_offset: 377734
@@ -33,12 +32,7 @@ cluster:
   node_settings:
     - {nodes: n2, clock: {offset: -2m}}
     - {nodes: n2, clock: {offset: 100ms}}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 46s, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 46s, link: {latency: {low: 300us}}}
 disk: {write_latency: {low: 50us}, read_latency: {low: 100us}, sync_latency: {low: 1ms}}
 clients:
   - {name: a, count: 1, key_prefix: "kk:"}

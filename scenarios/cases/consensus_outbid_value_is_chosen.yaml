@@ -4,7 +4,6 @@
 # - status == PEER_OVERTAKEN ? VOTE_OUTBID
 # + status == PEER_OVERTAKEN ? VOTE_NONE
 name: consensus_outbid_value_is_chosen
-edition: 2
 seed_offset: 113955
 duration: 3325983717ns
 converge_within: 576s
@@ -32,12 +31,7 @@ cluster:
   node_settings:
     - {nodes: n2, clock: {offset: -2m}}
   founders: 3
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 5800ms, link: {latency: {low: 2800us}}, host_bandwidth: 0}
+network: {connection_timeout: 5800ms, link: {latency: {low: 2800us}}}
 disk: {write_latency: {low: 10us, high: 8200us}, sync_latency: {low: 4300us}, unsynced: lost}
 clients:
   - {name: a, count: 4, timeout: 3200ms, key_prefix: "pg:", keys: 200, context: last}

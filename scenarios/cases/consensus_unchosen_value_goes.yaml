@@ -2,7 +2,6 @@
 # proof: harness/judge/oracles/oracle_replicas.c
 # - may_be_unchosen(history, sample->ids[i]) ||
 name: consensus_unchosen_value_goes
-edition: 2
 seed_offset: 23455
 duration: 442199969ns
 cluster:
@@ -18,16 +17,11 @@ cluster:
   anti_entropy_interval: 5s
   store: {compression: none, log_segment: 256KiB, memtable: 8192, cache: 8192, block: 8192}
   partitions: 4
-  step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 network:
   link:
     messages:
       - {kinds: write, latency: {kind: pareto, low: 30ms, high: 3s, shape_hundredths: 60}}
-  host_bandwidth: 0
 clients:
   - {name: client, count: 4, keys: 3}
 operations:

@@ -4,7 +4,6 @@
 # - node_knows_seals(session->node)
 # + true
 name: context_after_power_loss_at_birth
-edition: 2
 duration: 1s
 cluster:
   nodes: 3
@@ -13,13 +12,6 @@ cluster:
     - {nodes: n3, clock: {offset: -1m}}
   request_timeout: 200ms
   store: {sync_interval: 1s}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 disk: {unsynced: lost, sync_latency: {low: 40ms}}
 clients:
   - {name: client, count: 1, context: last}

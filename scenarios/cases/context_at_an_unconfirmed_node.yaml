@@ -3,7 +3,6 @@
 # proof: harness/judge/oracles/reachable_quorum.c
 # - can_check_context(need, request->write) &&
 name: context_at_an_unconfirmed_node
-edition: 2
 duration: 4204ms
 converge_within: 254400ms
 seed_offset: 64587
@@ -24,12 +23,7 @@ cluster:
   scan: cluster
   restart_after_halt: 420ms
   store: {sync: always, sync_interval: 1980ms, log_segment: 64KiB, memtable: 16KiB, log_spares: 0}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 860ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 860ms, link: {latency: {low: 300us}}}
 disk:
   unsynced: lost
   read_latency: {low: 100us}

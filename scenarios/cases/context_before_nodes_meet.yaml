@@ -4,18 +4,8 @@
 # - seals_hear(&node->seals, told.known[i])
 # + false
 name: context_before_nodes_meet
-edition: 2
 duration: 128ms
-cluster:
-  nodes: 3
-  keyspace: {n: 3, r: 2, w: 2, dw: 0}
-  request_timeout: 200ms
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
+cluster: {nodes: 3, keyspace: {n: 3, r: 2, w: 2, dw: 0}, request_timeout: 200ms, forms_first: false}
 clients:
   - {name: client, count: 1, context: last}
 operations:
@@ -25,7 +15,7 @@ faults:
   - {at: 1ms, kind: partition, for: 127ms, groups: [n2, n3]}
 expect: {activity: off}
 disk: {read_latency: {low: 100us}}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: hints_stored, at_least: 1}

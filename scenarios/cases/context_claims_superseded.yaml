@@ -7,17 +7,11 @@
 # - uint64_t first = is_own ? last + 1 : dot.counter;
 # + uint64_t first = is_own ? last - last + 1 : dot.counter;
 name: context_claims_superseded
-edition: 2
 duration: 23ms
 cluster:
   nodes: 2
   keyspace: {n: 2, r: 2, w: 1, sloppy: false, strict: true, dw: 0}
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: owner, count: 1, context: last}
   - {name: stranger, count: 1, context: last}
@@ -28,7 +22,7 @@ operations:
   - {at: 8ms, client: stranger1, node: n1, put: k0}
   - {at: 10ms, client: stranger1, put: k0}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

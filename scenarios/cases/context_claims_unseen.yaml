@@ -4,19 +4,9 @@
 # replica_monotone: n1 held #2 of k3, and holds neither it nor what superseded it any more
 # proof: tests/planted/context_claims_unseen.patch
 name: context_claims_unseen
-edition: 2
 duration: 2630ms
 converge_within: 60s
-cluster:
-  nodes: 2
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 2, keyspace: {dw: 0}}
 clients:
   - {name: writer, count: 4, keys: 4, context: last}
   - {name: careless, count: 1, keys: 4}

@@ -4,7 +4,6 @@
 # - return write->context_at != 0 && write->key == value->key
 # + return false
 name: context_covers_a_revived_value
-edition: 2
 duration: 501ms
 converge_within: 276s
 seed_offset: 633199
@@ -45,11 +44,7 @@ cluster:
   limits: {requests: 1, repair_rate: 64KiB}
   node_settings:
     - {nodes: n1, clock: {offset: 14s}}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {connection_timeout: 1900ms, link: {latency: {low: 6200us}}, host_bandwidth: 0}
+network: {connection_timeout: 1900ms, link: {latency: {low: 6200us}}}
 disk:
   unsynced: lost
   sync_latency: {low: 34ms}

@@ -5,17 +5,8 @@
 # false_concurrency: k0 ended with #2 and #3 as siblings, but #3 was written with #2 seen
 # proof: tests/planted/context_covers_all_or_nothing.patch
 name: context_covers_all_or_nothing
-edition: 2
 duration: 20ms
-cluster:
-  nodes: 2
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
+cluster: {nodes: 2, keyspace: {dw: 0}}
 clients:
   - {name: writer, count: 2, context: last}
 operations:
@@ -23,7 +14,7 @@ operations:
   - {at: 10ms, client: writer1, put: k0}
   - {at: 10ms, client: writer2, put: k0}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

@@ -4,17 +4,8 @@
 # - if (!is_own && !is_deletion)
 # + if (!is_own || is_deletion)
 name: context_forgets_deletes
-edition: 2
 duration: 777817264ns
-cluster:
-  nodes: 3
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
+cluster: {nodes: 3, keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}}
 clients:
   - {name: a, count: 1, key_prefix: "a:", context: last}
 operations:
@@ -84,7 +75,7 @@ operations:
   - {at: 537440497ns, client: a1, delete: "a:0"}
   - {at: 541125879ns, client: a1, delete: "a:0"}
 expect: {figures: [{figure: writes_refused, at_most: 0}]}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

@@ -8,19 +8,12 @@
 # - if (life.seals.count > 0)
 # + if (false)
 name: context_seal_forgotten
-edition: 2
 duration: 60ms
 converge_within: 60s
 cluster:
   nodes: 1
   keyspace: {n: 1, r: 1, w: 1, dw: 0}
   store: {log_allocate: false, sync: interval, sync_interval: 100ms}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}
@@ -33,7 +26,7 @@ operations:
   - {at: 59ms, client: client1, put: k0}
 faults:
   - {at: 55ms, kind: crash, nodes: n1, for: 2ms, how: kill}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: restarts, at_least: 1}

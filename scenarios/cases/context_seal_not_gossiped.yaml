@@ -9,17 +9,8 @@
 # - if (seals_hear(&node->seals, told.known[i]))
 # + if (false)
 name: context_seal_not_gossiped
-edition: 2
 duration: 1613ms
-cluster:
-  nodes: 3
-  keyspace: {n: 3, r: 2, w: 2, dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
+cluster: {nodes: 3, keyspace: {n: 3, r: 2, w: 2, dw: 0}, forms_first: false}
 clients:
   - {name: client, count: 1, context: last}
 operations:
@@ -27,7 +18,7 @@ operations:
   - {at: 1600ms, client: client1, node: n2, delete: k6}
 faults:
   - {at: 0, kind: partition, for: 1603ms, groups: [n2, n3]}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

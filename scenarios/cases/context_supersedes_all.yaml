@@ -6,19 +6,9 @@
 # - : context != NULL && vector_covers(context, sibling->dot);
 # + : context != NULL && (context->count > 0 || vector_covers(context, sibling->dot));
 name: context_supersedes_all
-edition: 2
 duration: 2630ms
 converge_within: 60s
-cluster:
-  nodes: 2
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 2, keyspace: {dw: 0}}
 clients:
   - {name: writer, count: 4, keys: 4, context: last}
   - {name: careless, count: 1, keys: 4}

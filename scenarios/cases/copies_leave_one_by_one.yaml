@@ -4,7 +4,6 @@
 # proof: engine/node/replica/loss/trust_events.c
 # - || list->after < list->before
 name: copies_leave_one_by_one
-edition: 2
 duration: 3500ms
 converge_within: 120s
 cluster:
@@ -20,13 +19,9 @@ cluster:
   anti_entropy_interval: 30s
   read_repair: true
   store: {sync: always, sync_interval: 200ms, memtable: 8KiB, cache: 16KiB, log_segment: 16KiB}
-  limits: {hints: 4KiB, repair_rate: 64MiB}
+  limits: {hints: 4KiB}
   node_settings: []
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {link: {latency: {low: 3ms}}, host_bandwidth: 0}
+network: {link: {latency: {low: 3ms}}}
 clients:
   - {name: loyal, count: 2}
   - {name: roaming, count: 2}

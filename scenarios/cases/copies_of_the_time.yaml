@@ -9,20 +9,9 @@
 # - machines = client->history->serving_machines
 # + machines = UINT8_MAX
 name: copies_of_the_time
-edition: 2
 duration: 62800us
 converge_within: 180s
-cluster:
-  nodes: 2
-  founders: 1
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 2, founders: 1, keyspace: {dw: 0}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -5,7 +5,6 @@
 # proof: engine/node/peers/dial_back.c
 # - && peer->acquaintance.process == check->process
 name: copy_beside_its_original
-edition: 2
 duration: 500ms
 cluster:
   nodes: 3
@@ -14,15 +13,10 @@ cluster:
   keyspace: {n: 3, r: 2, w: 2, dw: 0}
   gossip_interval: 200ms
   anti_entropy_interval: 2s
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 faults:
   - {at: 10ms, kind: copy, nodes: n2, for: 500ms}
 expect: {activity: off}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: impostor_greetings, at_least: 2}

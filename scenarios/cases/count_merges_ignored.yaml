@@ -6,12 +6,12 @@
 # - .count = (object_live_count(received) > 0) - old_live,
 # + .count = 0 * old_live,
 name: count_merges_ignored
-duration: 17ms
+duration: 117ms
 converge_within: 60s
 cluster:
   nodes: 3
   partitions: 16
-  keyspace: {n: 3, r: 1, w: 1, sloppy: false}
+  keyspace: {n: 3, r: 1, w: 1, sloppy: false, dw: 0}
   gossip_interval: 200ms
   suspect_after: 600ms
   dead_after: 1s
@@ -23,7 +23,7 @@ cluster:
 clients:
   - {name: right, count: 1, context: last}
 operations:
-  - {at: 16ms, client: right1, put: k3}
+  - {at: 116ms, client: right1, put: k3}
 expect: {figures: []}
 network: {link: {latency: {low: 300us}}}
 disk:

@@ -4,7 +4,6 @@
 # - == 0 || version->generation != NULL
 # + == 0
 name: counter_hidden_by_a_delete
-edition: 2
 duration: 32600us
 converge_within: 366s
 seed_offset: 959796
@@ -24,12 +23,8 @@ cluster:
   read_repair: false
   restart_after_halt: 170ms
   store: {sync: never, sync_interval: 1s, log_segment: 16KiB}
-  limits: {requests: 16, repair_rate: 64MiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {connection_timeout: 6700ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+  limits: {requests: 16}
+network: {connection_timeout: 6700ms, link: {latency: {low: 300us}}}
 disk:
   unsynced: lost
   sync_latency: {low: 1ms}

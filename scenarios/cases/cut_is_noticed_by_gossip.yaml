@@ -4,7 +4,6 @@
 # - found_dead_by(history, link->cut_at)
 # + 0
 name: cut_is_noticed_by_gossip
-edition: 2
 seed_offset: 459505
 duration: 9118890496ns
 converge_within: 354s
@@ -40,12 +39,7 @@ cluster:
   restart_after_halt: 150ms
   store: {sync: never, sync_interval: 660ms, log_segment: 16KiB, memtable: 2KiB}
   founders: 4
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 22s, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 22s, link: {latency: {low: 300us}}}
 disk:
   sync_latency: {low: 2200us}
   read_latency: {low: 100us}

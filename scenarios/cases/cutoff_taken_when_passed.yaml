@@ -2,15 +2,15 @@
 # time of day that it noted then.
 # proof: tests/planted/cutoff_taken_when_passed.patch
 name: cutoff_taken_when_passed
-duration: 4ms
+duration: 34ms
 converge_within: 366s
 seed_offset: 147094
-cluster: {nodes: 1, anti_entropy_interval: 2300ms}
+cluster: {nodes: 1, anti_entropy_interval: 2300ms, keyspace: {dw: 0}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 clients:
   - {name: b, count: 1, key_prefix: "ep:"}
 operations:
-  - {at: 3ms, client: b1, set: "ep:0", ttl: 404ms}
+  - {at: 33ms, client: b1, set: "ep:0", ttl: 404ms}
 network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}

@@ -4,7 +4,6 @@
 # - was_lost || (has_keys && is_damaged)
 # + false
 name: damaged_log_takes_the_placement
-edition: 2
 duration: 781ms
 converge_within: 348s
 seed_offset: 785985

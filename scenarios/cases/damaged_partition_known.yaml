@@ -2,7 +2,6 @@
 # nothing until the partition is repaired.
 # proof: tests/planted/damaged_partition_known.patch
 name: damaged_partition_known
-edition: 2
 duration: 9s
 cluster:
   nodes: 2
@@ -12,12 +11,6 @@ cluster:
   gossip_interval: 100ms
   anti_entropy_interval: 300ms
   store: {sync: always, memtable: 4KiB, block: 512, table: 16KiB, cache: 0}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: writer, rate: 100, start: 500ms, stop: 2s, keys: 150, distribution: sequential, mix: {set: 1}}
   - {name: eraser, key_prefix: e, rate: 10, start: 500ms, stop: 4s, keys: 20, mix: {remove: 1}}

@@ -4,7 +4,6 @@
 # - as_placed(history, cluster,
 # + as_placed(history, &history->scenario->cluster,
 name: data_centres_named_later
-edition: 2
 duration: 1s
 converge_within: 3m
 cluster:
@@ -17,12 +16,7 @@ cluster:
   partitions: 16
   anti_entropy_interval: 400ms
   store: {log_segment: 16KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: 100us..500us}, host_bandwidth: 0}  # also between the data centres
+network: {link: {latency: 100us..500us}}  # also between the data centres
 clients:
   - {name: a, count: 2, keys: 40, key_prefix: k, rate: 50}
 faults:

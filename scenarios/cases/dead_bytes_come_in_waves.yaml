@@ -3,7 +3,6 @@
 # - + tolerated_dead_bytes(run)
 # +
 name: dead_bytes_come_in_waves
-edition: 2
 duration: 16s
 cluster:
   nodes: 3

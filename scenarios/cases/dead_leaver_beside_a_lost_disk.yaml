@@ -3,7 +3,6 @@
 # superseded it
 # proof: tests/planted/map_deaf_leaver_ignored.patch
 name: dead_leaver_beside_a_lost_disk
-edition: 2
 duration: 1700ms
 converge_within: 120s
 cluster:
@@ -19,14 +18,10 @@ cluster:
   anti_entropy_interval: 30s
   read_repair: true
   store: {sync: always, sync_interval: 200ms, log_segment: 16KiB}
-  limits: {hints: 4KiB, repair_rate: 64MiB}
+  limits: {hints: 4KiB}
   node_settings:
     - {nodes: n1, clock: {offset: 1572ms}}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 clients:
   - {name: loyal, count: 1, key_prefix: "other:"}
 operations:

@@ -2,7 +2,6 @@
 # off and removed. It has compared with nobody, so the move must wait for it.
 # proof: tests/planted/map_deaf_leaver_ignored.patch
 name: dead_leaver_rested_on_a_lost_hint
-edition: 2
 duration: 2140ms
 converge_within: 120s
 seed_offset: 904035
@@ -22,12 +21,7 @@ cluster:
   anti_entropy_interval: 194ms
   read_repair: true
   store: {sync: always, memtable: 16KiB, log_segment: 16KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 1408ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 1408ms, link: {latency: {low: 300us}}}
 clients:
   - {name: client_b, count: 1, timeout: 300ms, key_prefix: u, keys: 20}
 operations:

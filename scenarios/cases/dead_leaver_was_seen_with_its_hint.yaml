@@ -2,7 +2,6 @@
 # hint yet. Then n2 is cut off and removed: the move must wait for it.
 # proof: tests/planted/map_deaf_leaver_ignored.patch
 name: dead_leaver_was_seen_with_its_hint
-edition: 2
 duration: 3140ms
 converge_within: 120s
 cluster:
@@ -20,12 +19,7 @@ cluster:
   anti_entropy_interval: 196ms
   read_repair: false
   store: {sync: interval, memtable: 16KiB, block: 256, log_segment: 16KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 730ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 730ms, link: {latency: {low: 300us}}}
 clients:
   - {name: flow, count: 1, key_prefix: f}
 operations:

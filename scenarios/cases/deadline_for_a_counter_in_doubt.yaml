@@ -4,7 +4,6 @@
 # - command->effect == KEEPS_VALUE && command->deadline_effect != KEEPS_DEADLINE
 # + false
 name: deadline_for_a_counter_in_doubt
-edition: 2
 duration: 997ms
 converge_within: 636s
 seed_offset: 216951
@@ -41,12 +40,7 @@ cluster:
     - {nodes: n1, clock: {offset: -100ms}}
   auto_commit_after: 210ms
   founders: 3
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 2200ms, link: {latency: {low: 9800us}}, host_bandwidth: 0}
+network: {connection_timeout: 2200ms, link: {latency: {low: 9800us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 clients:
   - {name: a, count: 1, key_prefix: "dw:"}

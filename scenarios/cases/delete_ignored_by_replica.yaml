@@ -7,24 +7,15 @@
 # - merge->is_gone = received
 # + merge->changed &= object_live_count(received) > 0 || old_live == 0; merge->is_gone = received
 name: delete_ignored_by_replica
-edition: 2
 duration: 12ms
 converge_within: 30s
-cluster:
-  nodes: 2
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
+cluster: {nodes: 2, keyspace: {dw: 0}}
 clients:
   - {name: plain, count: 1, key_prefix: "plain:"}
 operations:
   - {at: 10ms, client: plain1, set: "plain:0"}
   - {at: 10ms, client: plain1, remove: "plain:0"}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 2}

@@ -2,7 +2,6 @@
 # which it has never had. They must free the space, although no tombstone is collected.
 # proof: mark delete_meets_unknown_value
 name: delete_of_values_that_it_lacks
-edition: 2
 duration: 19s
 converge_within: 180s
 cluster:
@@ -11,12 +10,6 @@ cluster:
   partitions: 2
   anti_entropy_interval: 60s
   store: {memtable: 32KiB, table: 16KiB, log_segment: 32KiB, compression: none}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 disk: {capacity: 1MiB, reports_free_space: true}
 clients:
   - {name: filler, count: 1, nodes: n1, rate: 80, gaps: even, start: 1s, stop: 9s, keys: 240, distribution: sequential, value_size: 4KiB, mix: {set: 1}}

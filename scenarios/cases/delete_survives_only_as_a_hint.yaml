@@ -3,7 +3,6 @@
 # proof: harness/run/final/run_judge.c
 # - run_add_left_hints(run, key, &end);
 name: delete_survives_only_as_a_hint
-edition: 2
 duration: 240400us
 converge_within: 1s
 seed_offset: 550965
@@ -22,12 +21,7 @@ cluster:
   read_repair: false
   restart_after_halt: 1500ms
   store: {sync: never, sync_interval: 200ms, log_segment: 16KiB, table: 8KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 1100ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 1100ms, link: {latency: {low: 300us}}}
 disk:
   unsynced: lost
   read_latency: {low: 100us}

@@ -8,7 +8,6 @@
 # - if (may_lead_nowhere(node, peer, accepted))
 # + if (false)
 name: dial_from_before_a_partition
-edition: 2
 seed_offset: 440
 duration: 3352ms
 converge_within: 120s
@@ -26,14 +25,10 @@ cluster:
   anti_entropy_interval: 738ms
   read_repair: false
   store: {sync: always, sync_interval: 200ms, log_segment: 16KiB}
-  limits: {hints: 4KiB, repair_rate: 64MiB}
+  limits: {hints: 4KiB}
   node_settings:
     - {nodes: n1, clock: {offset: -2264ms}}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 clients:
   - {name: roaming, count: 1}
 operations:

@@ -9,7 +9,6 @@
 # - if (may_lead_nowhere(node, peer, accepted))
 # + if (false)
 name: dial_from_before_a_restart
-edition: 2
 duration: 3303ms
 converge_within: 120s
 cluster:
@@ -26,14 +25,10 @@ cluster:
   anti_entropy_interval: 241ms
   read_repair: false
   store: {sync: always, sync_interval: 200ms, memtable: 8KiB, cache: 16KiB, log_segment: 16KiB}
-  limits: {hints: 4KiB, repair_rate: 64MiB}
+  limits: {hints: 4KiB}
   node_settings:
     - {nodes: n1, clock: {offset: 1224ms}}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 clients:
   - {name: roaming, count: 1}
 operations:

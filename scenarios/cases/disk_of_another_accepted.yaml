@@ -4,19 +4,9 @@
 # halts of the run is 0, and at least 2 is expected
 # proof: tests/planted/disk_of_another_accepted.patch
 name: disk_of_another_accepted
-edition: 2
 duration: 3800390us
 converge_within: 60s
-cluster:
-  nodes: 4
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 4, keyspace: {dw: 0}, partitions: 64}
 clients:
   - {name: client, count: 1}
 operations:

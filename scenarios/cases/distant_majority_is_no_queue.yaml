@@ -5,7 +5,6 @@
 # + ;
 name: distant_majority_is_no_queue
 seed_offset: 152
-edition: 2
 duration: 11s
 cluster:
   nodes: 6

@@ -4,8 +4,7 @@
 # proof: harness/judge/ledger/ledger_losses.c
 # - && !holds_deleted(ledger, copy, change)
 name: dot_of_a_delete_without_its_effect
-edition: 2
-seed_offset: 849352
+seed_offset: 849357
 cluster:
   nodes: 6
   node_settings:

@@ -5,24 +5,15 @@
 # not seen it, is there alone
 # proof: tests/planted/dots_actor_is_birth.patch
 name: dots_actor_is_birth
-edition: 2
 duration: 20ms
-cluster:
-  nodes: 2
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
+cluster: {nodes: 2, keyspace: {dw: 0}}
 clients:
   - {name: writer, count: 2}
 operations:
   - {at: 10ms, client: writer2, put: k0}
   - {at: 10ms, client: writer1, put: k0}
   - {at: 10ms, client: writer1, put: k0}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

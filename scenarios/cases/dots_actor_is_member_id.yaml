@@ -4,19 +4,9 @@
 # replica_monotone: n1 held #1 of k0, and holds neither it nor what superseded it any more
 # proof: tests/planted/dots_actor_is_member_id.patch
 name: dots_actor_is_member_id
-edition: 2
 duration: 4208ms
 converge_within: 60s
-cluster:
-  nodes: 2
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 2, keyspace: {dw: 0}}
 clients:
   - {name: writer, count: 3, keys: 3, context: last}
   - {name: other, count: 1, keys: 3}

@@ -7,7 +7,6 @@
 # - draw_actor(node); healing_note_new_actor
 # + node->identity.actor = node->member_ids[node->self]; healing_note_new_actor
 name: dots_actor_kept_after_crash
-edition: 2
 duration: 1910ms
 converge_within: 60s
 cluster:
@@ -17,12 +16,6 @@ cluster:
   handoff_interval: 500ms
   anti_entropy_interval: 1s
   store: {sync: interval, sync_interval: 2s, memtable: 64KiB}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 2, keys: 3}
 operations:
@@ -30,7 +23,7 @@ operations:
   - {at: 1900ms, client: writer1, node: n3, put: k2}
 faults:
   - {at: 1600ms, kind: crash, nodes: n3, for: 300ms, how: power}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

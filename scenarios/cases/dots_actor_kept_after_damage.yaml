@@ -6,7 +6,6 @@
 # not seen it, is there alone
 # proof: tests/planted/dots_actor_kept_after_damage.patch
 name: dots_actor_kept_after_damage
-edition: 2
 duration: 4040ms
 converge_within: 60s
 cluster:

@@ -7,7 +7,6 @@
 # - draw_actor(node); healing_note_new_actor
 # + node->identity.actor = node->member_ids[node->self]; healing_note_new_actor
 name: dots_actor_kept_by_unnoted_life
-edition: 2
 seed_offset: 1
 duration: 364ms
 converge_within: 60s
@@ -17,12 +16,6 @@ cluster:
   store: {sync: never, log_allocate: false}
   keyspace: {dw: 0}
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: writer, count: 2, context: none}
 operations:

@@ -5,11 +5,11 @@
 # (engine/data/version_vector.c:93)
 # proof: tests/planted/dots_counter_from_context.patch
 name: dots_counter_from_context
-duration: 11300us
+duration: 111300us
 converge_within: 60s
 cluster:
   nodes: 3
-  keyspace: {n: 3, r: 1, w: 2}
+  keyspace: {n: 3, r: 1, w: 2, dw: 0}
   gossip_interval: 200ms
   handoff_interval: 500ms
   anti_entropy_interval: 1s
@@ -17,8 +17,8 @@ cluster:
 clients:
   - {name: writer, count: 2, context: last}
 operations:
-  - {at: 10ms, client: writer2, node: n3, put: k0}
-  - {at: 10ms, client: writer1, node: n3, put: k0}
+  - {at: 110ms, client: writer2, node: n3, put: k0}
+  - {at: 110ms, client: writer1, node: n3, put: k0}
 network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}

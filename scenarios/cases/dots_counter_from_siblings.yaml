@@ -8,19 +8,9 @@
 # + 0; i < object->sibling_count; i++) if (object->siblings[i].dot.actor == actor) minted.counter =
 # + object->siblings[i].dot.counter + 1;
 name: dots_counter_from_siblings
-edition: 2
 duration: 15ms
 converge_within: 60s
-cluster:
-  nodes: 2
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 2, keyspace: {dw: 0}}
 clients:
   - {name: writer, count: 1, keys: 3, context: last}
   - {name: other, count: 1, keys: 3}

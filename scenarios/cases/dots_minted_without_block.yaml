@@ -8,7 +8,6 @@
 # - case STORE_NEED_BLOCK: return MINT_NEEDS_BLOCK;
 # + case STORE_NEED_BLOCK: return MINT_DONE;
 name: dots_minted_without_block
-edition: 2
 duration: 2314900us
 converge_within: 60s
 cluster: {partitions: 64, nodes: 1, store: {sync: always, memtable: 2048, cache: 2048}}

@@ -5,20 +5,12 @@
 # - leave_gap(node, place, object, old_digest);
 # + {}
 name: dots_old_disk_that_nobody_remembers
-edition: 2
 duration: 7s
 cluster:
   nodes: 3
   keyspace: {n: 3, r: 1, w: 3, sloppy: false, dw: 0}
   request_timeout: 200ms
   store: {sync: always}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: first, count: 1, context: none}
   - {name: second, count: 1, context: none}

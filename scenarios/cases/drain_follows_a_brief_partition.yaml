@@ -4,7 +4,6 @@
 # - uptime->fault_at != 0 &&
 # + false &&
 name: drain_follows_a_brief_partition
-edition: 2
 duration: 1360ms
 converge_within: 187800ms
 seed_offset: 599419

@@ -4,8 +4,7 @@
 # - request->round.quorum.self_is_owner
 # + false
 name: drain_waits_for_its_forwarded_write
-edition: 2
-seed_offset: 571039
+seed_offset: 571047
 cluster:
   nodes: 3
   keyspace: {n: 2, r: 1, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true, siblings: error}

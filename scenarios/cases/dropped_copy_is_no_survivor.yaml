@@ -8,7 +8,6 @@
 # proof: harness/judge/ledger/ledger_losses.c
 # - ledger_review(ledger, number, now);
 name: dropped_copy_is_no_survivor
-edition: 2
 duration: 720ms
 converge_within: 33m
 cluster:
@@ -26,12 +25,7 @@ cluster:
   read_repair: false
   store: {sync: interval, sync_interval: 200ms, log_segment: 16KiB}
   node_settings: []
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -5,19 +5,12 @@
 # seen it
 # proof: tests/planted/durable_ack_before_write.patch
 name: durable_ack_before_write
-edition: 2
 duration: 490ms
 converge_within: 60s
 cluster:
   nodes: 1
   keyspace: {n: 1, r: 1, w: 1, dw: 0}
   store: {log_allocate: false, sync: interval, sync_interval: 100ms}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 disk:
   write_latency: {low: 40ms}
   read_latency: {low: 100us}
@@ -30,7 +23,7 @@ operations:
   - {at: 480ms, client: client1, delete: k0}
 faults:
   - {at: 489ms, kind: crash, nodes: n1, for: 1ms, how: kill}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

@@ -9,20 +9,9 @@
 # + static bool policy_is_always(const struct node *node) { return node->config.store.sync ==
 # + STORE_SYNC_ALWAYS && node->replica->last_sequence == 0;
 name: durable_always_ignored
-edition: 2
 duration: 200ms
 converge_within: 60s
-cluster:
-  nodes: 2
-  store: {sync: always}
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 2, store: {sync: always}, keyspace: {dw: 0}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

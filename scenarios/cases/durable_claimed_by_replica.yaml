@@ -15,19 +15,9 @@
 # - {.kind = PEER_WRITE_REPLY,
 # + bool is_durable = origin->durable; struct peer_message reply = {.kind = PEER_WRITE_REPLY,
 name: durable_claimed_by_replica
-edition: 2
 duration: 160ms
 converge_within: 60s
-cluster:
-  nodes: 2
-  keyspace: {dw: 1}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 2, keyspace: {dw: 1}}
 disk:
   unsynced: lost
   read_latency: {low: 100us}

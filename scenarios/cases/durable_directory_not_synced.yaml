@@ -3,19 +3,11 @@
 # - if (!log->name_synced) effects_sync_directory(effects, tickets_draw(log->tickets,
 # - &log->directory_wait));
 name: durable_directory_not_synced
-edition: 2
 duration: 300ms
 cluster:
   nodes: 1
   store: {log_allocate: false, sync: always, log_segment: 8KiB}
   keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 disk: {unsynced: lost}
 clients: [{name: client, count: 1}]
 operations:

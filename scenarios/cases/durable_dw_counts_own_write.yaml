@@ -5,19 +5,9 @@
 # it
 # proof: tests/planted/durable_dw_counts_own_write.patch
 name: durable_dw_counts_own_write
-edition: 2
 duration: 314ms
 converge_within: 60s
-cluster:
-  nodes: 1
-  keyspace: {dw: 1}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 1, keyspace: {dw: 1}}
 disk:
   unsynced: lost
   sync_latency: {low: 60ms}

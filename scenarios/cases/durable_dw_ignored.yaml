@@ -7,19 +7,9 @@
 # - return meet_dw(round, synced, has_own);
 # + return true;
 name: durable_dw_ignored
-edition: 2
 duration: 241ms
 converge_within: 60s
-cluster:
-  nodes: 2
-  keyspace: {w: 1, dw: 1}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 2, keyspace: {w: 1, dw: 1}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

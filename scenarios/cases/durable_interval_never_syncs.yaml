@@ -7,19 +7,9 @@
 # - if (log->policy == STORE_SYNC_INTERVAL && log->sync_due.nanoseconds == UINT64_MAX)
 # + if (log->policy == STORE_SYNC_INTERVAL && log->sync_due.nanoseconds == 0)
 name: durable_interval_never_syncs
-edition: 2
 duration: 1690ms
 converge_within: 60s
-cluster:
-  nodes: 1
-  store: {sync: interval, sync_interval: 100ms}
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
+cluster: {nodes: 1, store: {sync: interval, sync_interval: 100ms}, keyspace: {dw: 0}}
 disk:
   unsynced: lost
   read_latency: {low: 100us}
@@ -32,7 +22,7 @@ operations:
   - {at: 1689ms, client: client2, read: k0}
 faults:
   - {at: 1684ms, kind: crash, nodes: n1, for: 2ms, how: power}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 2}

@@ -7,19 +7,9 @@
 # + enum disk_status status = wait == &log->sync_wait ? DISK_OK : done->status; switch
 # + (log_writer_on_done(log, wait, status, store->now)) {
 name: durable_sync_error_ignored
-edition: 2
 duration: 2025ms
 converge_within: 60s
-cluster:
-  nodes: 1
-  store: {sync: always}
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
+cluster: {nodes: 1, store: {sync: always}, keyspace: {dw: 0}}
 clients:
   - {name: client, count: 1}
 operations:
@@ -28,7 +18,7 @@ faults:
   - {at: 2s, kind: disk, nodes: n1, disk: {sync_error: 1/4}}
   - {at: 2024ms, kind: crash, nodes: n1}
 disk: {unsynced: lost, read_latency: {low: 100us}}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: reads, at_least: 1}
   - {figure: restarts, at_least: 1}

@@ -7,7 +7,6 @@
 # + struct file_id file = {.kind = FILE_LOG, .number = log->segments[0].number};
 # + effects_sync(effects, tickets_draw(log->tickets, &log->sync_wait), file);
 name: durable_sync_of_first_segment
-edition: 2
 seed_offset: 0
 duration: 500ms
 converge_within: 60s
@@ -15,12 +14,6 @@ cluster:
   nodes: 1
   keyspace: {n: 1, r: 1, w: 1, dw: 0}
   store: {sync: always, memtable: 4KiB, block: 1KiB, table: 8KiB, log_segment: 4KiB}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 disk:
   write_latency: {low: 6ms}
   read_latency: {low: 100us}
@@ -32,7 +25,7 @@ operations:
   - {at: 276ms, client: plain1, set: "p:0", size: 6400}
 faults:
   - {at: 435ms, kind: crash, nodes: n1, for: 3ms, how: power}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: restarts, at_least: 1}

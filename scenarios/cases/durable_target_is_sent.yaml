@@ -6,7 +6,6 @@
 # - log->sync_target = log->written;
 # + log->sync_target = log->sent;
 name: durable_target_is_sent
-edition: 2
 duration: 1567900us
 converge_within: 60s
 cluster: {partitions: 64,

@@ -6,7 +6,6 @@
 # - slot->write.is_durable = former->write.is_durable;
 # + slot->write.is_durable = true;
 name: durable_when_the_map_comes
-edition: 2
 duration: 1206900us
 converge_within: 120s
 cluster: {partitions: 64, nodes: 1, keyspace: {dw: 1}, gossip_interval: 100ms}

@@ -5,19 +5,13 @@
 # not seen it, is there alone
 # proof: tests/planted/durable_when_written.patch
 name: durable_when_written
-edition: 2
 duration: 59ms
 converge_within: 60s
 cluster:
   nodes: 1
   keyspace: {n: 1, r: 1, w: 1, dw: 0}
   store: {sync: always, memtable: 4KiB, block: 1KiB, table: 8KiB, log_segment: 4KiB}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
   forms_first: false
-  limits: {repair_rate: 64MiB}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}
@@ -30,7 +24,7 @@ operations:
   - {at: 50ms, client: client2, put: "c:0"}
 faults:
   - {at: 45ms, kind: crash, nodes: n1, for: 3ms, how: power}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

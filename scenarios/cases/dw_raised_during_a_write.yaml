@@ -4,7 +4,6 @@
 # - !was_durable && round->quorum.dw > 0
 # + false
 name: dw_raised_during_a_write
-edition: 2
 seed_offset: 160084
 duration: 7416ms
 converge_within: 206400ms
@@ -25,12 +24,7 @@ cluster:
   read_repair: true
   restart_after_halt: 640ms
   store: {sync: always, sync_interval: 420ms, log_segment: 16KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 4900ms, link: {latency: {low: 48us}}, host_bandwidth: 0}
+network: {connection_timeout: 4900ms, link: {latency: {low: 48us}}}
 disk: {unsynced: lost, read_latency: {low: 100us}}
 clients:
   - {name: a, count: 1, key_prefix: "va:"}

@@ -4,19 +4,13 @@
 # - !was_durable && round->quorum.dw > 0
 # + false
 name: dw_raised_while_replicas_answer
-edition: 2
 duration: 1500ms
 cluster:
   nodes: 4
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
   partitions: 8
   gossip_interval: 50ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 5ms, high: 10ms}}, host_bandwidth: 0}
+network: {link: {latency: {low: 5ms, high: 10ms}}}
 clients:
   - {count: 8, node: any, start: 500ms, rate: 400, keys: 50, mix: {set: 1}}
 faults:

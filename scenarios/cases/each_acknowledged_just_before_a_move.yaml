@@ -2,7 +2,6 @@
 # proof: harness/judge/claims/claims_quorum.c
 # - && !asked.precedes_move
 name: each_acknowledged_just_before_a_move
-edition: 2
 seed_offset: 874272
 duration: 525703489ns
 converge_within: 402s
@@ -34,12 +33,8 @@ cluster:
   store: {sync: always, sync_interval: 60ms, log_segment: 16KiB, compression: none}
   clock: {offset: 1s, drift_per_million: 500}
   founders: 4
-  step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 4200ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 4200ms, link: {latency: {low: 300us}}}
 disk: {unsynced: lost, after_sync_error: forgets}
 clients:
   - {name: a, count: 6, key_prefix: "yi:", keys: 200, context: none}

@@ -7,7 +7,6 @@
 name: emptied_replicas_hear_of_it_in_turn
 seed_offset: 70260
 duration: 3768130us
-edition: 2
 cluster:
   nodes: 4
   keyspace: {n: 2, r: 1, w: 2, dw: 0, pr: 1, pw: 0, sloppy: false, strict: false}

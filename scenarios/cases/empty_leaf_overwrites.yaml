@@ -7,7 +7,6 @@
 # - if ((digests != NULL && digests[place->leaf] != 0) || recount_is_due(node, place->partition) ||
 # + if ((digests != NULL && digests[place->leaf] == 1) || recount_is_due(node, place->partition) ||
 name: empty_leaf_overwrites
-edition: 2
 duration: 108ms
 cluster:
   nodes: 2
@@ -15,12 +14,7 @@ cluster:
   keyspace: {n: 2, r: 1, w: 1, dw: 1}
   handoff_interval: 0
   read_repair: false
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {bandwidth: 150KiB, latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {bandwidth: 150KiB, latency: {low: 300us}}}
 clients:
   - {name: writer, count: 3, keys: 1500, context: none}
 operations:

@@ -4,7 +4,6 @@
 # - note_astray(claims, stored, changes);
 # + ;
 name: empty_nodes_fall_back_to_one_replica
-edition: 2
 duration: 1672ms
 converge_within: 222s
 seed_offset: 493439
@@ -28,12 +27,7 @@ cluster:
     memtable: 1024
     block: 64
     cache: 256
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   sync_latency: {low: 6656us}
   read_latency: {low: 100us}

@@ -13,7 +13,7 @@ duration: 3ms
 converge_within: 200s
 cluster:
   nodes: 2
-  keyspace: {n: 2, r: 1, w: 1, sloppy: false}
+  keyspace: {n: 2, r: 1, w: 1, sloppy: false, dw: 0}
   request_timeout: 500ms
   handoff_interval: 0
   anti_entropy_interval: 5s
@@ -21,6 +21,7 @@ cluster:
   node_settings:
     - {nodes: n1, datacentre: a}
     - {nodes: n2, datacentre: b}
+  forms_first: false
 network: {datacentres: [{from: a, to: b, link: {bandwidth: 100KiB}}], link: {latency: {low: 300us}}}
 clients:
   - {name: client, count: 1}
@@ -34,3 +35,5 @@ disk:
   unsynced: lost
 reaches:
   - {figure: writes, at_least: 1}
+faults:
+  - {at: 0s, for: 1us, kind: pause, nodes: client1} # so that clients do not wait for the cluster to form

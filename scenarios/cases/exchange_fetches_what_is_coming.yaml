@@ -6,20 +6,9 @@
 # - if (exchange->set[i] >> 8 == tree)
 # + if (exchange->set[i] >> 8 == ~tree)
 name: exchange_fetches_what_is_coming
-edition: 2
 duration: 11ms
 converge_within: 60s
-cluster:
-  nodes: 4
-  founders: 3
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 4, founders: 3, keyspace: {dw: 0}, partitions: 64}
 clients:
   - {name: client, count: 1, keys: 2000}
 operations:

@@ -4,7 +4,6 @@
 # - EXCHANGE_PATIENCE * peer_greeting_time(node).nanoseconds
 # + 30 * node->config.request_timeout.nanoseconds
 name: exchange_gives_up_a_slow_value
-edition: 2
 duration: 13700ms
 converge_within: 300s
 cluster:
@@ -14,13 +13,7 @@ cluster:
   handoff_interval: 0
   anti_entropy_interval: 4s
   read_repair: false
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 5ms}, bandwidth: 100KiB}, host_bandwidth: 0}
+network: {link: {latency: {low: 5ms}, bandwidth: 100KiB}}
 clients:
   - {name: client, count: 1}
 operations:

@@ -9,7 +9,6 @@
 # - pace_bytes(&exchange->pace)
 # + PACE_BYTES_MAX
 name: exchange_window_without_bytes
-edition: 2
 duration: 2664ms
 converge_within: 100s
 cluster:
@@ -21,12 +20,7 @@ cluster:
     - {nodes: n1, datacentre: a}
     - {nodes: n2, datacentre: b}
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {datacentres: [{from: a, to: b, link: {bandwidth: 100KiB}}], host_bandwidth: 0}
+network: {datacentres: [{from: a, to: b, link: {bandwidth: 100KiB}}]}
 clients:
   - {name: writer, count: 1}
   - {name: reader, count: 1, key_prefix: small}

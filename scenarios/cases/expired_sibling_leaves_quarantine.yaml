@@ -4,12 +4,11 @@
 # - due == 0 || due >= expiry->first_due
 # + true
 name: expired_sibling_leaves_quarantine
-edition: 2
 seed_offset: 314458
 duration: 29188777512ns
 converge_within: 375s
 cluster:
-  limits: {inline_value: 2KiB, repair_rate: 64MiB}
+  limits: {inline_value: 2KiB}
   nodes: 3
   keyspace:
     n: 1
@@ -44,11 +43,7 @@ cluster:
     compression: none
   reconnect_after: 330ms
   fixed_limits: {block_waiters: 1}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {connection_timeout: 6s, link: {latency: {low: 28ms}}, host_bandwidth: 0}
+network: {connection_timeout: 6s, link: {latency: {low: 28ms}}}
 disk: {sync_latency: {low: 2500us, high: 46500us}, unsynced: lost, read_latency: {low: 13750us}}
 clients:
   - {name: a, count: 3, key_prefix: "oa:", keys: 30, context: none}

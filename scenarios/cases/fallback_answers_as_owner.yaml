@@ -6,8 +6,7 @@
 # proof: engine/node/coordinator/write_round.c
 # - message.request = request->fallback_number;
 name: fallback_answers_as_owner
-edition: 2
-seed_offset: 727248
+seed_offset: 727322
 duration: 3657ms
 converge_within: 201s
 cluster:

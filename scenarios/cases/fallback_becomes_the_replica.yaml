@@ -4,7 +4,6 @@
 # - may_merge_copies(node, member) && !are_hints_transferred(node)
 # + false
 name: fallback_becomes_the_replica
-edition: 2
 duration: 7126288213ns
 converge_within: 120s
 cluster:
@@ -20,12 +19,7 @@ cluster:
   handoff_interval: 252ms
   anti_entropy_interval: 717ms
   store: {sync: always, memtable: 8KiB, table: 8KiB, log_segment: 8KiB, compression: none}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 1ms}}, host_bandwidth: 0}
+network: {link: {latency: {low: 1ms}}}
 clients:
   - {name: client, count: 3, timeout: 300ms, keys: 200}
 operations:

@@ -4,7 +4,6 @@
 # - if (quorum->centres.count == 0) return fallbacks;
 # + return fallbacks;
 name: fallback_in_the_wrong_data_centre
-edition: 2
 duration: 3s
 cluster:
   nodes: 5
@@ -13,12 +12,6 @@ cluster:
     - {nodes: all, datacentre: west}
     - {nodes: n1, datacentre: east}
   partitions: 1
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: client, count: 1}
 operations:

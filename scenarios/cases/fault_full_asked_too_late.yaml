@@ -7,7 +7,6 @@
 # - bool holds_writes_up = trouble->full && kind != TROUBLE_COMPACTION;
 # + bool holds_writes_up = false;
 name: fault_full_asked_too_late
-edition: 2
 duration: 2810400us
 converge_within: 60s
 cluster:
@@ -17,13 +16,6 @@ cluster:
   suspect_after: 250ms
   store: {sync: always, log_segment: 8KiB}
   keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: client, count: 1}
 operations:

@@ -6,19 +6,9 @@
 # - return !store->live->started || trouble_refuses_writes(&store->live->troubles) ||
 # + return !store->live->started ||
 name: fault_full_disk_forgotten
-edition: 2
 duration: 42ms
 converge_within: 60s
-cluster:
-  nodes: 1
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 1, keyspace: {dw: 0}, forms_first: false}
 clients:
   - {name: client, count: 2}
 operations:

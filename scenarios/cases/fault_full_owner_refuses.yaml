@@ -6,20 +6,9 @@
 # - !coordinator_hand_over(node, request)
 # + true
 name: fault_full_owner_refuses
-edition: 2
 duration: 31ms
 converge_within: 60s
-cluster:
-  nodes: 3
-  store: {sync: always, log_segment: 8KiB}
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, store: {sync: always, log_segment: 8KiB}, keyspace: {dw: 0}}
 clients:
   - {name: client, count: 1}
 operations:

@@ -4,7 +4,6 @@
 # - WRITE_MEETS_FULL_DISK); if (
 # + WRITE_MEETS_FULL_DISK); if (request->put.stage == STAGE_FINAL ||
 name: fault_full_second_try_gives_up
-edition: 2
 duration: 81ms
 converge_within: 60s
 cluster:
@@ -12,13 +11,6 @@ cluster:
   keyspace: {r: 1, dw: 0}
   hedge_after: 10ms
   store: {sync: interval, log_allocate: false}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: writer, count: 2}
 operations:

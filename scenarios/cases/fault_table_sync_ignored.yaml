@@ -8,7 +8,6 @@
 # + if (status != DISK_OK && wait != &output->sync_wait) { trouble_note(output->store,
 # + output->trouble, wait == &output->write_wait ? "write" : "sync",
 name: fault_table_sync_ignored
-edition: 2
 duration: 636ms
 converge_within: 60s
 cluster: {partitions: 64, nodes: 1, store: {sync: always, memtable: 256}}

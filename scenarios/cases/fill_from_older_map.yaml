@@ -2,18 +2,8 @@
 # replica may stream from it meanwhile.
 # proof: tests/planted/fill_from_older_map.patch
 name: fill_from_older_map
-edition: 2
 duration: 4s
-cluster:
-  nodes: 4
-  partitions: 16
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 4, partitions: 16, keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}}
 clients: [{rate: 10, keys: 8, nodes: n3}]
 faults:
   - {at: 900ms, for: 2s, kind: disk, nodes: n2, disk: {sync_latency: {low: 400ms}}}

@@ -3,8 +3,7 @@
 # proof: harness/run/run_converge.c
 # - run_await_clients(run, until);
 name: final_read_races_a_retry
-edition: 2
-seed_offset: 772164
+seed_offset: 772181
 duration: 1339280us
 cluster:
   nodes: 4

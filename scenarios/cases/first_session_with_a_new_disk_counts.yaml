@@ -4,7 +4,6 @@
 # - trust_void_sessions(&node->replica->trust, member);
 # + trust_session_answered(&node->replica->trust, member, 0);
 name: first_session_with_a_new_disk_counts
-edition: 2
 duration: 8s
 cluster:
   nodes: 5

@@ -4,18 +4,13 @@
 # - !waits_for_first_sync(node, request)
 # + true
 name: first_strict_write_of_a_new_cluster
-edition: 2
 duration: 500ms
 cluster:
   nodes: 4
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true, dw: 0}
   partitions: 16
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
   forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 1ms}}, host_bandwidth: 0}
+network: {link: {latency: {low: 1ms}}}
 clients: [{name: client, count: 4}]
 operations:
   - {at: 1ms, client: client1, node: n1, set: k0}
@@ -23,3 +18,5 @@ operations:
   - {at: 1ms, client: client3, node: n3, set: k0}
   - {at: 1ms, client: client4, node: n4, set: k0}
 expect: {activity: off, figures: [{figure: writes, at_least: 4}]}
+faults:
+  - {at: 0s, for: 1us, kind: pause, nodes: client1} # so that clients do not wait for the cluster to form

@@ -4,7 +4,6 @@
 # - saved.version > 0 ? life.is_valid
 # + saved.version > 0 ? true
 name: floor_empty_node_restarts_alone
-edition: 2
 duration: 9s
 cluster:
   nodes: 3
@@ -14,12 +13,6 @@ cluster:
   gossip_interval: 100ms
   anti_entropy_interval: 300ms
   store: {sync: always}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: client, count: 1, failover: false}
 operations:

@@ -2,18 +2,8 @@
 # must not before it knows its write floor.
 # proof: tests/planted/floor_not_awaited.patch
 name: floor_not_awaited
-edition: 2
 duration: 4s
-cluster:
-  nodes: 3
-  keyspace: {n: 3, r: 1, w: 1, sloppy: false, dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, keyspace: {n: 3, r: 1, w: 1, sloppy: false, dw: 0}}
 clients: [{name: client, nodes: n1, keys: 1}]
 operations:
   - {at: 3s, client: client1, set: k0, reply: error}

@@ -2,7 +2,6 @@
 # owner would discard what they write, so they must refuse.
 # proof: tests/planted/floor_not_awaited.patch
 name: floor_two_empty_nodes
-edition: 2
 duration: 9s
 cluster:
   nodes: 3
@@ -12,12 +11,6 @@ cluster:
   gossip_interval: 100ms
   anti_entropy_interval: 300ms
   store: {sync: always}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: client, count: 1, failover: false}
 operations:

@@ -4,7 +4,6 @@
 # - larger_of(record->whole_since, record->informed_since)
 # + record->whole_since
 name: floor_unknown_across_a_restart
-edition: 2
 seed_offset: 38493
 duration: 6466020us
 cluster:
@@ -34,11 +33,10 @@ cluster:
   store: {sync: interval, sync_interval: 30ms, log_segment: 16KiB, block: 512}
   node_settings:
     - {nodes: n2, weight: 2}
-  limits: {client_output: 33554432, repair_rate: 64MiB}
+  limits: {client_output: 33554432}
   scan: cluster
   step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
   forms_first: false
 clients:
   - {name: a, count: 6, key_prefix: "ly:", keys: 20, context: last, retries: 2}

@@ -4,7 +4,6 @@
 # - if (flush->state == PAGE_UNLISTED) { list_page
 # + if (true) { list_page
 name: flush_deletes_a_key_twice
-edition: 2
 duration: 1691894780ns
 converge_within: 306s
 seed_offset: 32590

@@ -7,20 +7,15 @@
 # - if (log->segment_count == 0 || log->segments[0].last_sequence > sequence)
 # + if (log->segment_count == 0 || log->segments[0].last_sequence > sequence + 8)
 name: flush_log_removed_early
-edition: 2
 duration: 147ms
 converge_within: 60s
 cluster:
-  limits: {inline_value: 2KiB, repair_rate: 64MiB}
+  limits: {inline_value: 2KiB}
   clock_bound: 0
   nodes: 2
   keyspace: {n: 1, r: 1, w: 1, dw: 0}
   store: {sync: always, memtable: 4KiB, block: 1KiB, table: 8KiB, log_segment: 4KiB}
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}
@@ -36,7 +31,7 @@ operations:
   - {at: 60ms, client: client2, put: "c:0"}
 faults:
   - {at: 144ms, kind: crash, nodes: "n1 n2", for: 1ms, how: kill}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

@@ -7,19 +7,12 @@
 # - effects_sync(effects, tickets_draw(writer->tickets, &writer->sync_wait), writer->file);
 # + effects_sync_directory(effects, tickets_draw(writer->tickets, &writer->sync_wait));
 name: flush_manifest_not_synced
-edition: 2
 duration: 40ms
 converge_within: 60s
 cluster:
   nodes: 1
   keyspace: {n: 1, r: 1, w: 1, dw: 0}
   store: {sync: always, memtable: 4KiB, block: 1KiB, table: 8KiB, log_segment: 4KiB}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}
@@ -31,7 +24,7 @@ operations:
   - {at: 10ms, client: client1, put: "c:0"}
 faults:
   - {at: 20ms, kind: crash, nodes: n1, for: 10ms, how: power}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

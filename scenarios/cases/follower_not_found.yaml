@@ -7,7 +7,6 @@
 # - if (!table->has_followers)
 # + if (table->count > 0)
 name: follower_not_found
-edition: 2
 duration: 2500ms
 cluster:
   nodes: 2
@@ -15,12 +14,7 @@ cluster:
   keyspace: {n: 2, r: 1, w: 1, dw: 1}
   handoff_interval: 0
   read_repair: false
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {bandwidth: 150KiB, latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {bandwidth: 150KiB, latency: {low: 300us}}}
 clients:
   - {name: filler, count: 2, keys: 1500}
   - {name: writer, count: 1, keys: 1500}

@@ -3,7 +3,6 @@
 # lost their disks, and no map could be forced
 # proof: tests/planted/forced_map_keeps_old_lives.patch
 name: forced_map_keeps_old_lives
-edition: 2
 duration: 252ms
 cluster:
   nodes: 3
@@ -11,16 +10,11 @@ cluster:
   keyspace: {n: 3, r: 2, w: 3, sloppy: false, dw: 0}
   partitions: 16
   gossip_interval: 100ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 faults:
   - {at: 10ms, kind: reweigh, nodes: n1}
   - {at: 250ms, kind: disk_wipe, nodes: "n1 n2", for: 10ms}
 expect: {activity: measured, availability: measured}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

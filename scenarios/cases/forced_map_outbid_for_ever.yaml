@@ -7,7 +7,6 @@
 # - attempts > REST_DOUBLINGS_MAX / 2 ? attempts : 0
 # + 0
 name: forced_map_outbid_for_ever
-edition: 2
 duration: 13410240548ns
 converge_within: 33m
 seed_offset: 30
@@ -21,17 +20,11 @@ cluster:
     - {nodes: n4, disk: {sync_latency: {low: 900ms, high: 1100ms}, unsynced: lost}}
   store: {sync: never, log_segment: 64KiB, compression: none, memtable: 128, cache: 128, block: 128}
   handoff_interval: 1s
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 network:
   link:
     latency: {low: 300us}
     messages:
       - {kinds: put_reply, latency: {kind: pareto, low: 1ms, high: 5s, shape_hundredths: 100}}
-  host_bandwidth: 0
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -5,7 +5,6 @@
 # - roll_note(roll, MAP_ADD, i, map);
 # + ;
 name: forced_map_with_an_absent_newcomer
-edition: 2
 duration: 1s
 converge_within: 3m
 cluster:
@@ -14,12 +13,6 @@ cluster:
   partitions: 4
   store: {sync: always, log_segment: 16KiB}
   keyspace: {dw: 0}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 disk: {sync_latency: {low: 5ms}}
 clients:
   - {name: a, count: 1}

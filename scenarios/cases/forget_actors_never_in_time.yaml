@@ -6,7 +6,6 @@
 # - if (object->vector.count <= ACTORS_MANY)
 # + if (object->vector.count <= VECTOR_ENTRIES_MAX)
 name: forget_actors_never_in_time
-edition: 2
 duration: 441980899225ns
 converge_within: 60s
 cluster:
@@ -18,11 +17,6 @@ cluster:
   store: {compression: none, log_segment: 256KiB, memtable: 32, cache: 32, block: 32}
   partitions: 8
   request_timeout: 1s
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 2, keys: 1}
 operations:
@@ -1121,7 +1115,7 @@ disk:
   read_latency: {low: 100us}
   sync_latency: {low: 20ms}
   unsynced: lost
-network: {link: {latency: {low: 126us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 126us}}}
 reaches:
   - {figure: writes, at_least: 468}
   - {figure: flushes, at_least: 1}

@@ -12,7 +12,6 @@
 # proof: engine/node/replica/gc/reaper.c
 # - horizon_check_removal(node, &place, horizon);
 name: forget_after_a_second
-edition: 2
 duration: 4100ms
 cluster:
   nodes: 4
@@ -20,11 +19,6 @@ cluster:
   anti_entropy_interval: 300ms
   keyspace: {dw: 0}
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 1}
   - {name: deleter, count: 1}
@@ -35,7 +29,7 @@ faults:
   - {at: 1s, kind: crash, nodes: n1, for: 100ms}
   - {at: 1100ms, kind: crash, nodes: n4, for: 3s}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

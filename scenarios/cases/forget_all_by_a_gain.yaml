@@ -3,7 +3,6 @@
 # #1 had ended, and acknowledged at 0.101925 s
 # proof: tests/planted/forget_all_by_a_gain.patch
 name: forget_all_by_a_gain
-edition: 2
 duration: 1291500us
 cluster:
   nodes: 3
@@ -14,11 +13,6 @@ cluster:
   request_timeout: 150ms
   gossip_interval: 80ms
   anti_entropy_interval: 200ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: maker, count: 1, key_prefix: "o:"}
   - {name: deleter, count: 1, key_prefix: "o:"}
@@ -34,7 +28,7 @@ disk:
   write_latency: {low: 50us}
   sync_latency: {low: 1ms}
   unsynced: lost
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 2}
   - {figure: hints_stored, at_least: 1}

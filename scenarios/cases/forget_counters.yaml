@@ -6,19 +6,8 @@
 # nothing
 # proof: tests/planted/forget_counters.patch
 name: forget_counters
-edition: 2
 duration: 12600ms
-cluster:
-  nodes: 4
-  request_timeout: 200ms
-  anti_entropy_interval: 300ms
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
+cluster: {nodes: 4, request_timeout: 200ms, anti_entropy_interval: 300ms, keyspace: {dw: 0}}
 clients:
   - {name: first, count: 1, keys: 20}
   - {name: deleter, count: 1, keys: 20}
@@ -32,7 +21,7 @@ faults:
   - {at: 2500ms, kind: crash, nodes: n1, for: 1900ms}
   - {at: 4400ms, kind: crash, nodes: n4, for: 6900ms}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

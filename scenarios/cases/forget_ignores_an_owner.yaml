@@ -5,7 +5,6 @@
 # nothing
 # proof: tests/planted/forget_ignores_an_owner.patch
 name: forget_ignores_an_owner
-edition: 2
 duration: 1320ms
 converge_within: 90s
 cluster:
@@ -26,11 +25,6 @@ cluster:
     block: 1KiB
     table: 32KiB
     log_segment: 16KiB
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 4, keys: 300}
 operations:
@@ -40,7 +34,7 @@ operations:
 faults:
   - {at: 130ms, kind: partition, for: 1190ms, groups: ["n2 n5", "n1 n3 n4"]}
 expect: {figures: []}
-network: {link: {latency: {low: 5ms}}, host_bandwidth: 0}
+network: {link: {latency: {low: 5ms}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

@@ -5,21 +5,9 @@
 # seen it
 # proof: tests/planted/forget_lets_ghosts_in.patch
 name: forget_lets_ghosts_in
-edition: 2
 duration: 4865ms
 converge_within: 90s
-cluster:
-  nodes: 3
-  request_timeout: 300ms
-  anti_entropy_interval: 500ms
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, request_timeout: 300ms, anti_entropy_interval: 500ms, keyspace: {dw: 0}}
 clients:
   - {name: maker, count: 1}
   - {name: deleter, count: 1}

@@ -5,7 +5,6 @@
 # lost_writes: write #1 to k2 was acknowledged at 3.803640 s and is gone, and nothing superseded it
 # proof: tests/planted/damaged_partition_known.patch
 name: forget_own_loss
-edition: 2
 seed_offset: 26
 duration: 4640ms
 converge_within: 60s
@@ -17,12 +16,6 @@ cluster:
   store: {memtable: 256, cache: 256}
   keyspace: {dw: 0}
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 disk:
   read_latency: {low: 12800us}
   write_latency: {low: 50us}

@@ -7,7 +7,6 @@
 # - GENERATION_VOID; forget_promises(trust);
 # + GENERATION_VOID;
 name: forget_partners_loss
-edition: 2
 seed_offset: 15
 duration: 20410ms
 converge_within: 90s
@@ -24,12 +23,6 @@ cluster:
   anti_entropy_interval: 4s
   read_repair: false
   store: {memtable: 16KiB, block: 1KiB, table: 32KiB, log_segment: 16KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: first, count: 2, key_prefix: a}
 operations:

@@ -4,7 +4,6 @@
 # figures: stale_reads of the run is 1, and at most 0 is expected
 # proof: tests/planted/forget_read_takes_ghosts.patch
 name: forget_read_takes_ghosts
-edition: 2
 duration: 3900280us
 converge_within: 90s
 cluster:
@@ -24,11 +23,6 @@ cluster:
     block: 1KiB
     table: 32KiB
     log_segment: 16KiB
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: maker, count: 1, context: last}
   - {name: deleter, count: 1}
@@ -43,7 +37,7 @@ faults:
   - {at: 3500ms, kind: crash, nodes: n2, for: 400ms}
   - {at: 3720ms, kind: disk_rollback, nodes: n3, for: 10ms}
 expect: {figures: [{figure: stale_reads, at_most: 0}]}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

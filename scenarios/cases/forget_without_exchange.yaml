@@ -7,7 +7,6 @@
 # - if (last == MEMBER_NONE) learned = horizon_least_promise(node);
 # + learned = horizon_least_promise(node);
 name: forget_without_exchange
-edition: 2
 duration: 610ms
 converge_within: 90s
 cluster:
@@ -28,11 +27,6 @@ cluster:
     block: 1KiB
     table: 32KiB
     log_segment: 16KiB
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 4, keys: 300}
 operations:
@@ -42,7 +36,7 @@ operations:
 faults:
   - {at: 10ms, kind: partition, for: 590ms, groups: ["n2 n5", "n1 n3 n4"]}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

@@ -6,7 +6,6 @@
 # proof: engine/node/coordinator/write_round.c
 # - message.request = request->fallback_number;
 name: former_owner_answers_as_fallback
-edition: 2
 seed_offset: 96165
 duration: 6961ms
 converge_within: 120s
@@ -25,13 +24,11 @@ cluster:
   anti_entropy_interval: 923ms
   read_repair: false
   store: {sync: always, sync_interval: 200ms, cache: 16KiB, log_segment: 16KiB}
-  limits: {repair_rate: 64MiB}
+  limits: {}
   node_settings:
     - {nodes: n1, clock: {offset: -357ms}}
   step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
 network: {link: {latency: {low: 200us, high: 5ms}}, host_bandwidth: 0}
 disk: {sync_latency: {low: 1ms, high: 50ms}}
 clients:

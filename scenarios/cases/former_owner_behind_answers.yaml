@@ -3,7 +3,6 @@
 # been acknowledged at 3.427681 s
 # proof: tests/planted/former_owner_behind_answers.patch
 name: former_owner_behind_answers
-edition: 2
 duration: 3429817102ns
 converge_within: 180s
 cluster:
@@ -34,11 +33,8 @@ cluster:
     log_segment: 64KiB
     log_spares: 0
     filter_bits_per_key: 0
-  limits: {repair_rate: 64MiB}
+  limits: {}
   step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
 network:
   connection_timeout: 1213ms
   link:
@@ -47,7 +43,6 @@ network:
       - {kinds: write, latency: {low: 10us, high: 10ms, plus: 20ms}}
     stall: {low: 1ms, high: 1344ms}
     segment: 1052B
-  host_bandwidth: 0
 disk:
   sector: 4KiB
   after_sync_error: shows

@@ -5,7 +5,6 @@
 # - !inspector->setup.has_given_away(inspector->setup.context, node, question.key)
 # + true
 name: former_owner_clears_away_late
-edition: 2
 seed_offset: 720002624
 duration: 6411269503ns
 converge_within: 180s
@@ -39,15 +38,10 @@ cluster:
     log_spares: 2
     filter_bits_per_key: 4
     compression: none
-  limits: {repair_rate: 64MiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
+  limits: {}
 network:
   connection_timeout: 1291ms
   link: {stall: {low: 1ms, high: 1614ms}, latency: {low: 300us}}
-  host_bandwidth: 0
 disk: {sector: 64, after_sync_error: forgets}
 clients:
   - {name: client, count: 1, keys: 1, context: none}

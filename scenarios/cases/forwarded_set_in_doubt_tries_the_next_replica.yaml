@@ -4,9 +4,9 @@
 # - retries_after_doubt(node, request, message->status)
 # + false
 name: forwarded_set_in_doubt_tries_the_next_replica
+seed_offset: 44011
 duration: 1190ms
 converge_within: 258s
-seed_offset: 43994
 cluster:
   nodes: 5
   node_settings:
@@ -38,11 +38,17 @@ cluster:
   store: {sync: interval, sync_interval: 130ms, log_segment: 16KiB, cache: 16KiB}
   founders: 4
   clock: {offset: -5s}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 network:
   datacentres:
     - {from: east, to: west, link: {latency: {low: 2ms, high: 21ms}}}
   connection_timeout: 680ms
   link: {latency: {low: 300us}}
+  host_bandwidth: 0
 disk:
   unsynced: drawn
   read_latency: {low: 100us}

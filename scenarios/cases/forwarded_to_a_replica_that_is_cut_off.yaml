@@ -6,10 +6,9 @@
 # - !uptime_are_linked(history, parties, begun)
 # + worst_contact(history, node, parties, begun) != CONTACT_LINKED
 name: forwarded_to_a_replica_that_is_cut_off
-edition: 2
+seed_offset: 44182
 duration: 1190ms
 converge_within: 258s
-seed_offset: 43994
 cluster:
   nodes: 5
   node_settings:

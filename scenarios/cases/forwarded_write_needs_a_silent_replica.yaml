@@ -4,7 +4,6 @@
 # - return readers != 0 ? readers : places;
 # + return request->round.slot_count > 0 ? 0 : readers != 0 ? readers : places;
 name: forwarded_write_needs_a_silent_replica
-edition: 2
 duration: 2s
 cluster:
   nodes: 3
@@ -12,12 +11,6 @@ cluster:
   keyspace: {n: 2, r: 1, w: 1, sloppy: false, dw: 0}
   request_timeout: 1s
   hedge_after: 10ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: client, count: 2}
 operations:

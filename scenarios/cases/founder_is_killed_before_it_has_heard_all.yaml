@@ -4,7 +4,6 @@
 # - roles.standing.knows_promises
 # + true
 name: founder_is_killed_before_it_has_heard_all
-edition: 2
 duration: 1760ms
 converge_within: 1s
 seed_offset: 782946
@@ -29,17 +28,11 @@ cluster:
   ask_all: true
   restart_after_halt: 700ms
   store: {sync: always, sync_interval: 810ms, log_segment: 16KiB, table: 32KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 network:
   datacentres:
     - {from: east, to: west, link: {latency: {low: 2ms, high: 26ms}}}
   connection_timeout: 1600ms
   link: {latency: {low: 300us}}
-  host_bandwidth: 0
 disk:
   sync_latency: {low: 23ms}
   unsynced: lost

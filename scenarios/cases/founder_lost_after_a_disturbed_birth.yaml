@@ -3,7 +3,6 @@
 # proof: harness/judge/oracles/empty_node.c
 # - !history->truth.uptime->nodes[node].has_settled ||
 name: founder_lost_after_a_disturbed_birth
-edition: 2
 duration: 2521ms
 converge_within: 1s
 seed_offset: 811369
@@ -23,12 +22,8 @@ cluster:
   read_repair: false
   restart_after_halt: 480ms
   store: {sync: always, sync_interval: 140ms, log_segment: 64KiB, table: 32KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
   forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 2500ms, link: {latency: {low: 1100us}}, host_bandwidth: 0}
+network: {connection_timeout: 2500ms, link: {latency: {low: 1100us}}}
 disk:
   unsynced: drawn
   after_sync_error: shows

@@ -4,7 +4,6 @@
 # - version == 0 || has_just_founded
 # + has_just_founded
 name: founders_upgraded_before_they_meet
-edition: 2
 duration: 5ms
 converge_within: 199200ms
 seed_offset: 210733

@@ -8,19 +8,10 @@
 # - return; link->told = node->now;
 # + if (link->told.nanoseconds == 0) return;
 name: frame_comes_along_unheard
-edition: 2
 duration: 199999999ns
 converge_within: 300s
-cluster:
-  nodes: 3
-  keyspace: {n: 3, r: 1, w: 1, dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 5ms}, bandwidth: 100KiB}, host_bandwidth: 0}
+cluster: {nodes: 3, keyspace: {n: 3, r: 1, w: 1, dw: 0}}
+network: {link: {latency: {low: 5ms}, bandwidth: 100KiB}}
 clients:
   - {name: client, count: 1, timeout: 20s, keys: 5}
 operations:

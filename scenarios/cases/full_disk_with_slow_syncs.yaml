@@ -4,7 +4,6 @@
 # - flush = 4 *
 # + flush = 0 *
 name: full_disk_with_slow_syncs
-edition: 2
 duration: 21521817136ns
 converge_within: 248400ms
 seed_offset: 30537
@@ -46,15 +45,11 @@ cluster:
   dbsize: cluster
   restart_after_halt: 780ms
   store: {sync: interval, sync_interval: 72ms, log_segment: 16KiB, memtable: 8KiB}
-  limits: {hints: 4KiB, repair_rate: 64MiB}
+  limits: {hints: 4KiB}
   node_settings:
     - {nodes: n3, disk: {sync_latency: {low: 146ms}}}
   reconnect_after: 42ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {connection_timeout: 1500ms, link: {latency: {low: 2400us}}, host_bandwidth: 0}
+network: {connection_timeout: 1500ms, link: {latency: {low: 2400us}}}
 disk:
   unsynced: drawn
   read_latency: {low: 100us}

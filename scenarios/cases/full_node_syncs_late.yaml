@@ -3,7 +3,6 @@
 # proof: engine/node/node.c
 # - exchange_look_at_space(node);
 name: full_node_syncs_late
-edition: 2
 duration: 11585337401ns
 converge_within: 266400ms
 seed_offset: 762601
@@ -42,12 +41,7 @@ cluster:
     table: 8KiB
     cache: 16KiB
   reconnect_after: 146ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 1880ms, link: {latency: {low: 14400us}}, host_bandwidth: 0}
+network: {connection_timeout: 1880ms, link: {latency: {low: 14400us}}}
 clients:
   - {name: a, count: 4, key_prefix: "rf:", keys: 60, context: none}
   - {name: b, count: 4, key_prefix: "rf:", keys: 60, context: fresh}

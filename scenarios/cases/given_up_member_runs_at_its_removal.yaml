@@ -4,7 +4,6 @@
 # - has_served(injector->history, node, now)
 # + record->spell.condition == CONDITION_WELL
 name: given_up_member_runs_at_its_removal
-edition: 2
 duration: 3685100us
 converge_within: 402s
 seed_offset: 235899
@@ -27,12 +26,7 @@ cluster:
   ask_all: true
   restart_after_halt: 780ms
   store: {sync: always, sync_interval: 440ms, log_segment: 16KiB, table: 8KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 4800ms, link: {latency: {low: 10us, high: 14ms}}, host_bandwidth: 0}
+network: {connection_timeout: 4800ms, link: {latency: {low: 10us, high: 14ms}}}
 disk: {sync_latency: {low: 26ms}, unsynced: lost, sector: 4KiB, read_latency: {low: 3500us}}
 clients:
   - {name: a, count: 6, key_prefix: "qb:", keys: 200, context: none}

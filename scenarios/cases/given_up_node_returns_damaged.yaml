@@ -4,7 +4,6 @@
 # - !node_set_has(truth_given_up(run->history), host)
 # + true
 name: given_up_node_returns_damaged
-edition: 2
 duration: 210ms
 converge_within: 354s
 seed_offset: 264405
@@ -38,12 +37,8 @@ cluster:
   restart_after_halt: 1500ms
   store: {sync: always, sync_interval: 150ms, log_segment: 64KiB, memtable: 2KiB}
   scan: cluster
-  work_cost: {entry: 1us, kibibyte: 2300ns, socket: 0}
-  step_cost: 5us
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 16s, link: {latency: {low: 300us}}, host_bandwidth: 0}
+  work_cost: {entry: 1us, kibibyte: 2300ns}
+network: {connection_timeout: 16s, link: {latency: {low: 300us}}}
 disk:
   bandwidth: 128MiB
   read_latency: {low: 100us}

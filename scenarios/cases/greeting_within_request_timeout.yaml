@@ -8,20 +8,10 @@
 # - node->config.request_timeout; return request.nanoseconds > least.nanoseconds ? request : least;
 # + return node->config.request_timeout;
 name: greeting_within_request_timeout
-edition: 2
 duration: 2s
 converge_within: 60s
-cluster:
-  nodes: 2
-  keyspace: {w: 1, dw: 0}
-  request_timeout: 250ms
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 80ms}}, host_bandwidth: 0}
+cluster: {nodes: 2, keyspace: {w: 1, dw: 0}, request_timeout: 250ms}
+network: {link: {latency: {low: 80ms}}}
 clients:
   - {name: client, count: 1}
 operations:

@@ -4,8 +4,8 @@
 # - !half_closes || !request->writes
 # + true
 name: half_close_that_the_link_delays
-duration: 1s
-seed_offset: 294262
+seed_offset: 294343
+duration: 3s
 cluster:
   nodes: 4
   keyspace: {n: 3, r: 1, w: 3, dw: 2, pr: 0, pw: 0, sloppy: false, strict: true}
@@ -34,6 +34,8 @@ cluster:
   node_settings:
     - {nodes: n4, weight: 2}
   limits: {slowlog: 32}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
 clients:
   - name: a
     count: 4
@@ -42,7 +44,7 @@ clients:
     context: fresh
     mix: {set: 4, get: 6, remove: 1}
     failover: false
-    think_time: {low: 5ms, high: 800ms}
+    think_time: {low: 5ms, high: 100ms}
   - name: b
     count: 4
     key_prefix: "td:"
@@ -52,7 +54,7 @@ clients:
     retries: 2
     mix: {set: 4, get: 6, remove: 1}
     failover: true
-    think_time: {low: 5ms, high: 800ms}
+    think_time: {low: 5ms, high: 100ms}
 network: {connection_timeout: 5500ms, link: {latency: {low: 1ms, high: 29500us}}}
 disk: {sync_latency: {low: 5ms}}
 expect: {activity: off}

@@ -4,7 +4,6 @@
 # - max_u64(paused_at,
 # + max_u64(0,
 name: half_closed_write_before_a_pause
-edition: 2
 duration: 367ms
 converge_within: 1s
 seed_offset: 568949
@@ -34,14 +33,11 @@ cluster:
   scan: cluster
   restart_after_halt: 1200ms
   store: {sync: never, sync_interval: 280ms, log_segment: 64KiB, table: 32KiB, cache: 16KiB}
-  limits: {slowlog: 64, repair_rate: 64MiB}
+  limits: {slowlog: 64}
   node_settings:
     - {nodes: n2, clock: {offset: -2m}}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
   flow_control: false
-  forms_first: false
-network: {connection_timeout: 640ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 640ms, link: {latency: {low: 300us}}}
 disk:
   unsynced: lost
   sector: 64

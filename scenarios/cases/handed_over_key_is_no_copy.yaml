@@ -4,7 +4,6 @@
 # - next == NULL && !node_set_has(
 # + false && !node_set_has(
 name: handed_over_key_is_no_copy
-edition: 2
 duration: 9425773488ns
 converge_within: 223800ms
 seed_offset: 304749
@@ -40,12 +39,7 @@ cluster:
   scan: cluster
   restart_after_halt: 290ms
   store: {sync: always, sync_interval: 44ms, log_segment: 64KiB, table: 8KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 490ms, host_bandwidth: 0}
+network: {connection_timeout: 490ms}
 disk: {unsynced: lost}
 clients:
   - {name: a, count: 6, key_prefix: "bt:", keys: 20, context: last, request: {dw: 1}}

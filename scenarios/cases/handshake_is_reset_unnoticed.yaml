@@ -4,7 +4,6 @@
 # - peer->dials_back_again ||
 # + true ||
 name: handshake_is_reset_unnoticed
-edition: 2
 duration: 7s
 cluster:
   nodes: 3
@@ -15,12 +14,8 @@ cluster:
   suspect_after: 500ms
   dead_after: 1200ms
   reconnect_after: 100ms
-  step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 1s, link: {latency: 20ms}, host_bandwidth: 0}
+network: {connection_timeout: 1s, link: {latency: 20ms}}
 clients:
   - {name: writer, count: 1, nodes: n3, start: 2s, rate: 5, mix: {set: 1}}
 faults:

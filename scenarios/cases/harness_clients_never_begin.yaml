@@ -7,16 +7,6 @@
 # - instant_after(now, client->group->start)
 # + instant_after(now, (struct duration){client->group->start.nanoseconds * 1000000})
 name: harness_clients_never_begin
-edition: 2
 duration: 1s
-cluster:
-  nodes: 1
-  keyspace: {n: 1, dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 1, keyspace: {n: 1, dw: 0}}
 clients: [{name: a, start: 100ms, think_time: {low: 300ms}, mix: {set: 1}}]

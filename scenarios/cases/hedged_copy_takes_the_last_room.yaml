@@ -4,7 +4,6 @@
 # - excess >= most
 # + false
 name: hedged_copy_takes_the_last_room
-edition: 2
 seed_offset: 451315
 duration: 300ms
 converge_within: 1s
@@ -35,12 +34,7 @@ cluster:
     memtable: 2KiB
     table: 1KiB
     block: 256
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 1100ms, link: {segment: 256}, host_bandwidth: 0}
+network: {connection_timeout: 1100ms, link: {segment: 256}}
 disk:
   sync_latency: {low: 33ms}
   sector: 64

@@ -4,22 +4,17 @@
 # - if (status != STORE_NEED_BLOCK) buffer_deinit(&slot->value);
 # + buffer_deinit(&slot->value);
 name: heirs_get_hints_without_a_cache
-edition: 2
 cluster:
   nodes: 5
   keyspace: {n: 3, r: 1, w: 1, sloppy: true, dw: 0}
   partitions: 4
-  limits: {inline_value: 64KiB, repair_rate: 64MiB}
+  limits: {inline_value: 64KiB}
   gossip_interval: 200ms
   suspect_after: 600ms
   dead_after: 1s
   handoff_interval: 650ms
   store: {log_segment: 256KiB, memtable: 64KiB, cache: 0, block: 256}
   step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {host_bandwidth: 0}
 clients:
   - {name: a, count: 4, nodes: n1, keys: 60, value_size: 20000, mix: {set: 1},
      think_time: 50ms, stop: 5s}

@@ -3,7 +3,6 @@
 # proof: engine/node/repair/hints/handoff_settle.c
 # - && !handoff_at(node, owner)->pass.leaves_any
 name: hint_circles_between_heirs
-edition: 2
 seed_offset: 9
 duration: 16s
 converge_within: 120s
@@ -15,12 +14,6 @@ cluster:
   partitions: 16
   request_timeout: 1s
   store: {sync: interval, sync_interval: 200ms}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {count: 4, node: any, failover: true, retries: 2, rate: 80, start: 1s, keys: 60, mix: {set: 2, get: 2, put: 1, read: 1, remove: 1}}
   - {name: strict, count: 2, node: any, failover: true, rate: 40, start: 1s, keys: 10, key_prefix: "s:", mix: {set: 1, get: 2}}

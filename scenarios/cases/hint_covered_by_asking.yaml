@@ -7,20 +7,10 @@
 # - quorum_round_covers(&request->round, i)
 # + request->round.slots[i].state != SLOT_UNASKED
 name: hint_covered_by_asking
-edition: 2
 duration: 2300ms
 converge_within: 60s
-cluster:
-  nodes: 2
-  keyspace: {w: 1, dw: 0}
-  anti_entropy_interval: 0
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 2s, host_bandwidth: 0}
+cluster: {nodes: 2, keyspace: {w: 1, dw: 0}, anti_entropy_interval: 0}
+network: {connection_timeout: 2s}
 clients:
   - {name: blind, count: 1, key_prefix: "blind:"}
 operations:

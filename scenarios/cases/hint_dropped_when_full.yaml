@@ -7,21 +7,15 @@
 # - merged = PEER_BUSY;
 # + merge->changed = false;
 name: hint_dropped_when_full
-edition: 2
 duration: 1206440us
 converge_within: 60s
 cluster:
   nodes: 4
   gossip_interval: 200ms
   suspect_after: 600ms
-  limits: {hints: 4KiB, repair_rate: 64MiB}
+  limits: {hints: 4KiB}
   keyspace: {dw: 0}
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {host_bandwidth: 0}
 clients:
   - {name: left, count: 1, context: last}
 operations:

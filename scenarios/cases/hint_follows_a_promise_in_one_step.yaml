@@ -7,7 +7,6 @@
 # - claims_gossip(claims, host, &told);
 # + claims_promise(claims, host, told.promised); claims_gossip(claims, host, &told);
 name: hint_follows_a_promise_in_one_step
-edition: 2
 seed_offset: 214692
 duration: 7627442645ns
 converge_within: 522s
@@ -37,12 +36,7 @@ cluster:
   log_level: detail
   node_settings:
     - {nodes: n3, rack: r2}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 4600ms, link: {latency: {low: 140us}}, host_bandwidth: 0}
+network: {connection_timeout: 4600ms, link: {latency: {low: 140us}}}
 disk:
   unsynced: drawn
   write_latency: {low: 26us}

@@ -5,7 +5,6 @@
 # - member = node->self;
 # + return;
 name: hint_for_a_removed_member_is_the_last_copy
-edition: 2
 duration: 8s
 cluster:
   nodes: 5
@@ -16,12 +15,6 @@ cluster:
   dead_after: 500ms
   anti_entropy_interval: 1s
   handoff_interval: 0
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: writer, count: 1, keys: 1}
 operations:

@@ -3,7 +3,6 @@
 # proof: harness/judge/claims/repeated_work.c
 # - && receiver->informed_since != UINT64_MAX
 name: hint_for_an_unconfirmed_node
-edition: 2
 duration: 12010ms
 converge_within: 195s
 seed_offset: 831099

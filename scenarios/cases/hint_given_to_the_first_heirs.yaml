@@ -3,7 +3,6 @@
 # n5, and #1 of k945 has been synced on n2 n3 only
 # proof: tests/planted/hint_given_to_the_first_heirs.patch
 name: hint_given_to_the_first_heirs
-edition: 2
 duration: 11937097251ns
 cluster:
   nodes: 5
@@ -13,11 +12,6 @@ cluster:
   dead_after: 500ms
   store: {log_segment: 256KiB, compression: none, memtable: 256, cache: 256, block: 256}
   request_timeout: 250ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: client, count: 2, keys: 1000}
 operations:
@@ -33,7 +27,7 @@ faults:
   - {at: 11344949835ns, kind: reweigh, nodes: n3}
   - {at: 11869387251ns, kind: reweigh, nodes: n5}
 expect: {activity: off, marks: [partition_drop_failed, session_voided, change_yields]}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

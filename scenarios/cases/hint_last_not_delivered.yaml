@@ -7,21 +7,9 @@
 # + && driver_of(node, member)->has_work(node, member) && node->replica->hints.members[member].count
 # + > 1
 name: hint_last_not_delivered
-edition: 2
 duration: 910ms
 converge_within: 60s
-cluster:
-  nodes: 3
-  gossip_interval: 200ms
-  suspect_after: 600ms
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, gossip_interval: 200ms, suspect_after: 600ms, keyspace: {dw: 0}}
 clients:
   - {name: writer, count: 1}
 operations:

@@ -5,18 +5,9 @@
 # take fewer copies than it was acknowledged with
 # proof: tests/planted/hint_leaves_with_its_keeper.patch
 name: hint_leaves_with_its_keeper
-edition: 2
 duration: 7700300us
 converge_within: 60s
-cluster:
-  nodes: 3
-  partitions: 1
-  keyspace: {n: 2, dw: 0}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
+cluster: {nodes: 3, partitions: 1, keyspace: {n: 2, dw: 0}}
 clients:
   - {name: client, count: 1, keys: 2000, context: none}
 operations:
@@ -31,7 +22,7 @@ disk:
   write_latency: {low: 50us}
   unsynced: lost
   sync_latency: {low: 1ms}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: hints_stored, at_least: 1}

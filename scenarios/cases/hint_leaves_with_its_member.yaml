@@ -2,19 +2,8 @@
 # figures: stale_reads of the run is 1, and at most 0 is expected
 # proof: tests/planted/hint_leaves_with_its_member.patch
 name: hint_leaves_with_its_member
-edition: 2
 duration: 2668ms
-cluster:
-  nodes: 4
-  keyspace: {n: 2, r: 1, dw: 0}
-  partitions: 16
-  suspect_after: 500ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 4, keyspace: {n: 2, r: 1, dw: 0}, partitions: 16, suspect_after: 500ms}
 clients:
   - {name: writer, count: 1}
   - {name: reader, count: 1}

@@ -4,7 +4,6 @@
 # - !awaits_sync(ledger, was->key, was->target)
 # + true
 name: hint_lost_before_its_copy_is_synced
-edition: 2
 duration: 513ms
 converge_within: 33m
 cluster:
@@ -16,12 +15,7 @@ cluster:
   suspect_after: 250ms
   dead_after: 250ms
   store: {sync: always, log_segment: 64KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -5,19 +5,9 @@
 # it
 # proof: tests/planted/hint_never_stored.patch
 name: hint_never_stored
-edition: 2
 duration: 201ms
 converge_within: 60s
-cluster:
-  nodes: 4
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 4, keyspace: {dw: 0}, partitions: 64}
 clients:
   - {name: left, count: 1, context: last}
 operations:

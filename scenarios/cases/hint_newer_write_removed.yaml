@@ -5,7 +5,6 @@
 # different trees over partition 33; their owners differ on k4
 # proof: tests/planted/hint_newer_write_removed.patch
 name: hint_newer_write_removed
-edition: 2
 duration: 4620ms
 converge_within: 60s
 cluster:
@@ -17,12 +16,8 @@ cluster:
   read_repair: false
   store: {sync: always}
   partitions: 64
-  step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 1ms}}, host_bandwidth: 0}
+network: {link: {latency: {low: 1ms}}}
 clients:
   - {name: writer, count: 2}
 operations:

@@ -7,20 +7,9 @@
 # - if (request->kind == REQUEST_GET) request_release
 # + if (true) request_release
 name: hint_none_for_surplus
-edition: 2
 duration: 210ms
 converge_within: 60s
-cluster:
-  nodes: 3
-  anti_entropy_interval: 0
-  limits: {requests: 1, repair_rate: 64MiB}
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, anti_entropy_interval: 0, limits: {requests: 1}, keyspace: {dw: 0}}
 clients:
   - {name: client, count: 1, keys: 2000}
 operations:

@@ -8,7 +8,6 @@
 # - shape_meets(node, member, message->digest); handoff_kick(node, member);
 # + shape_meets(node, member, message->digest);
 name: hint_not_delivered_after_restart
-edition: 2
 duration: 270ms
 converge_within: 10s
 cluster:
@@ -21,12 +20,6 @@ cluster:
   anti_entropy_interval: 0
   read_repair: false
   store: {sync: always, memtable: 16KiB, block: 1KiB, table: 32KiB, log_segment: 16KiB}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: later, count: 1, context: last}
 operations:
@@ -34,7 +27,7 @@ operations:
 faults:
   - {at: 220ms, kind: crash, nodes: n3, for: 50ms, how: kill}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -5,7 +5,6 @@
 # over partition 32; their owners differ on k8
 # proof: tests/planted/hint_not_kept_by_coordinator.patch
 name: hint_not_kept_by_coordinator
-edition: 2
 duration: 2200ms
 converge_within: 60s
 cluster:
@@ -19,13 +18,7 @@ cluster:
   anti_entropy_interval: 0
   read_repair: false
   store: {sync: always, memtable: 16KiB, block: 1KiB, table: 32KiB, log_segment: 16KiB}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 2s, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 2s, link: {latency: {low: 300us}}}
 clients:
   - {name: writer, count: 1}
 operations:

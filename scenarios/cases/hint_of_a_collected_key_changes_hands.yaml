@@ -5,7 +5,6 @@
 # + struct bytes found, entry = replica_entry(node->replica, &hint->place, heir, hint->key); return
 # + kept.status == PEER_OK && replica_get(node, entry, hint->waiter, &found) != STORE_ABSENT ?
 name: hint_of_a_collected_key_changes_hands
-edition: 2
 duration: 12772602us
 converge_within: 348s
 seed_offset: 238856
@@ -25,16 +24,11 @@ cluster:
   store: {sync: always, sync_interval: 25ms, log_segment: 64KiB, compression: none}
   node_settings:
     - {nodes: n2, rack: r2}
-  limits: {clients: 5000, repair_rate: 64MiB}
+  limits: {clients: 5000}
   founders: 4
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
 network:
   connection_timeout: 41s
   link: {latency: {low: 14ms}, messages: [{kinds: put_reply, latency: {low: 10us, high: 11ms}}]}
-  host_bandwidth: 0
 disk: {unsynced: lost}
 clients:
   - {name: a, count: 3, key_prefix: "zm:", keys: 20, context: last}

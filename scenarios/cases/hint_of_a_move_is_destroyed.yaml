@@ -3,7 +3,6 @@
 # proof: harness/judge/claims/claims_quorum.c
 # - version->was_acknowledged_in_move = true;
 name: hint_of_a_move_is_destroyed
-edition: 2
 duration: 767ms
 converge_within: 33m
 cluster:
@@ -22,12 +21,7 @@ cluster:
   store: {sync: interval, sync_interval: 200ms, log_segment: 16KiB}
   node_settings:
     - {nodes: n1, clock: {offset: 2063ms}}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

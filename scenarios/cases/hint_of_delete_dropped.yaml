@@ -5,20 +5,10 @@
 # over partition 22
 # proof: tests/planted/hint_of_delete_dropped.patch
 name: hint_of_delete_dropped
-edition: 2
 duration: 2400ms
 converge_within: 60s
-cluster:
-  nodes: 2
-  keyspace: {w: 1, dw: 0}
-  anti_entropy_interval: 0
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 2s, host_bandwidth: 0}
+cluster: {nodes: 2, keyspace: {w: 1, dw: 0}, anti_entropy_interval: 0}
+network: {connection_timeout: 2s}
 clients:
   - {name: blind, count: 1, key_prefix: "blind:"}
 operations:

@@ -4,7 +4,6 @@
 # - return node->is_absent ||
 # + return
 name: hint_on_an_absent_newcomer
-edition: 2
 duration: 66380786us
 converge_within: 33m
 seed_offset: 925879
@@ -14,12 +13,7 @@ cluster:
   partitions: 16
   keyspace: {n: 1, dw: 0}
   store: {log_segment: 64KiB, compression: none}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {parts: [{weight: 9, low: 1ms, high: 20ms}, {low: 100ms, high: 700ms}]}
   unsynced: lost

@@ -5,7 +5,6 @@
 # - if (status == STORE_NEED_BLOCK || (status != STORE_OK && is_inherited(node, hint->member)))
 # + if (status == STORE_NEED_BLOCK && !is_inherited(node, hint->member))
 name: hint_pass_begins_anew
-edition: 2
 duration: 6s
 converge_within: 60s
 cluster:
@@ -13,11 +12,6 @@ cluster:
   partitions: 16
   keyspace: {n: 5, r: 1, w: 4, dw: 0}
   store: {memtable: 16KiB, cache: 16KiB, block: 512}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: client, count: 4, keys: 60}
 operations:
@@ -28,7 +22,7 @@ operations:
 faults:
   - {at: 1s, kind: crash, nodes: n2, for: 5s}
   - {at: 4s, kind: lose, nodes: n2}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

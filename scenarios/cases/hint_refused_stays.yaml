@@ -7,7 +7,6 @@
 # - slot->member_has_it || is_no_owner
 # + slot->member_has_it
 name: hint_refused_stays
-edition: 2
 duration: 114ms
 converge_within: 60s
 cluster:
@@ -16,11 +15,6 @@ cluster:
   gossip_interval: 200ms
   handoff_interval: 500ms
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 1}
 operations:
@@ -29,7 +23,7 @@ faults:
   - {at: 100ms, kind: crash, nodes: n1, for: 13ms}
   - {at: 103ms, kind: keyspaces, cluster: {keyspace: {n: 2}}}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

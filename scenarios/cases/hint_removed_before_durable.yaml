@@ -5,20 +5,9 @@
 # different trees over partition 62
 # proof: tests/planted/hint_removed_before_durable.patch
 name: hint_removed_before_durable
-edition: 2
 duration: 301400us
 converge_within: 60s
-cluster:
-  nodes: 3
-  anti_entropy_interval: 0
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, anti_entropy_interval: 0, keyspace: {dw: 0}}
 clients:
   - {name: writer, count: 1}
 operations:

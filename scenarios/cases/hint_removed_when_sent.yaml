@@ -8,7 +8,6 @@
 # + slot->state = HINT_SLOT_SETTLING; slot->member_has_it = true; handoff_settle(node, member,
 # + slot);
 name: hint_removed_when_sent
-edition: 2
 duration: 2800ms
 converge_within: 60s
 cluster:
@@ -23,12 +22,7 @@ cluster:
   read_repair: false
   store: {sync: always, memtable: 16KiB, block: 1KiB, table: 32KiB, log_segment: 16KiB}
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 2s, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 2s, link: {latency: {low: 300us}}}
 clients:
   - {name: writer, count: 1}
 operations:

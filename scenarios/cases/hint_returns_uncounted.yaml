@@ -4,7 +4,6 @@
 # - kept->may_be_more && kept->count == 1
 # + false
 name: hint_returns_uncounted
-edition: 2
 seed_offset: 835
 duration: 3354ms
 converge_within: 120s

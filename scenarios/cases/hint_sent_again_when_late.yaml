@@ -5,7 +5,7 @@
 # the cluster did not converge within 90.000 s after the last fault: n1 still keeps 1 hints
 # proof: tests/planted/hint_sent_again_when_late.patch
 name: hint_sent_again_when_late
-duration: 3ms
+duration: 103ms
 converge_within: 90s
 cluster:
   nodes: 3
@@ -13,11 +13,13 @@ cluster:
   node_settings:
     - {nodes: n1, datacentre: a}
     - {nodes: n2, datacentre: b}
+  keyspace: {dw: 0}
+  partitions: 64
 network: {datacentres: [{from: a, to: b, link: {bandwidth: 20KiB}}]}
 clients:
   - {name: client, count: 1}
 operations:
-  - {at: 1ms, client: client1, set: k24, size: 65536}
+  - {at: 101ms, client: client1, set: k24, size: 65536}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

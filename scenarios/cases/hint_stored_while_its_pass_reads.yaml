@@ -5,7 +5,6 @@
 # - finds_none && !hints_came_during_pass(node, member)
 # + finds_none
 name: hint_stored_while_its_pass_reads
-edition: 2
 seed_offset: 19
 duration: 5s
 cluster:

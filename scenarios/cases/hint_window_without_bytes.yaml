@@ -9,13 +9,15 @@ duration: 129ms
 converge_within: 90s
 cluster:
   nodes: 3
-  keyspace: {n: 2, w: 1}
+  keyspace: {n: 2, w: 1, dw: 0}
   node_settings:
+    - {nodes: n1, datacentre: a}
     - {nodes: n2, datacentre: b}
     - {nodes: n3, datacentre: c}
+  partitions: 64
 network: {datacentres: [{from: b, to: c, link: {bandwidth: 20KiB}}], link: {latency: {low: 300us}}}
 clients:
-  - {name: client, count: 1}
+  - {name: client, count: 1, datacentre: a}
 operations:
   - {at: 120ms, client: client1, node: n2, set: k64, size: 65536}
   - {at: 120ms, client: client1, set: k47, size: 65536}

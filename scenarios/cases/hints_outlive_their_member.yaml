@@ -1,7 +1,6 @@
 # n5 is given up, and so removed, while n4 keeps a hint for it. The hint must not stay for ever.
 # proof: tests/planted/hints_outlive_their_member.patch
 name: hints_outlive_their_member
-edition: 2
 duration: 481130900ns
 converge_within: 546s
 seed_offset: 132537
@@ -21,12 +20,7 @@ cluster:
   read_repair: false
   restart_after_halt: 240ms
   store: {sync: always, sync_interval: 36ms, log_segment: 16KiB, table: 32KiB, cache: 16KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 4800ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 4800ms, link: {latency: {low: 300us}}}
 disk:
   write_latency: {low: 1600us}
   sync_latency: {low: 13200ns}

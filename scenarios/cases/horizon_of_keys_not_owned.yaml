@@ -10,7 +10,6 @@
 # - if (owns(node, i, partition))
 # + if (member_owns(node, partition, KEYS_ANY, node->self))
 name: horizon_of_keys_not_owned
-edition: 2
 duration: 3900400us
 cluster:
   nodes: 5
@@ -20,11 +19,6 @@ cluster:
     - {name: four, prefix: "four:", n: 4, r: 2, w: 3, dw: 0}
   request_timeout: 300ms
   anti_entropy_interval: 400ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: three, count: 1, keys: 300}
 operations:
@@ -32,7 +26,7 @@ operations:
   - {at: 900ms, client: three1, remove: k274}
 faults:
   - {at: 3900ms, kind: reweigh, nodes: "n1 n5"}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

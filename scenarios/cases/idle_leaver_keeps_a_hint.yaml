@@ -6,19 +6,12 @@
 # - STANDING_LEAVING && moves_end
 # + STANDING_LEAVING
 name: idle_leaver_keeps_a_hint
-edition: 2
 duration: 6s
 cluster:
   nodes: 5
   keyspace: {n: 2, r: 1, w: 2, sloppy: true, dw: 0}
   partitions: 1
   gossip_interval: 80ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: writer, count: 1, keys: 1}
 operations:

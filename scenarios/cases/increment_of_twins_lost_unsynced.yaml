@@ -4,7 +4,6 @@
 # - generation_held_by(change->steps->generation, copy) != NULL
 # + false
 name: increment_of_twins_lost_unsynced
-edition: 2
 duration: 9332828011ns
 converge_within: 225600ms
 seed_offset: 495505
@@ -41,15 +40,11 @@ cluster:
     block: 512
     memtable: 8192
     cache: 8192
-  limits: {slowlog: 512, repair_rate: 64MiB}
+  limits: {slowlog: 512}
   reconnect_after: 142ms
   node_settings:
     - {nodes: n1, clock: {offset: 2200ms}}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {connection_timeout: 2800ms, link: {latency: {low: 13800us}}, host_bandwidth: 0}
+network: {connection_timeout: 2800ms, link: {latency: {low: 13800us}}}
 disk:
   sync_latency: {low: 34400us}
   write_latency: {low: 4200us}

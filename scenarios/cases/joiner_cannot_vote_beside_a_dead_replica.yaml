@@ -4,7 +4,6 @@
 # - || !loss_knows_promises(node, &place)
 # + || false
 name: joiner_cannot_vote_beside_a_dead_replica
-edition: 2
 duration: 5s
 cluster:
   nodes: 4

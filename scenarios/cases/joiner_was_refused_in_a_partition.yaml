@@ -4,7 +4,6 @@
 # - return coming != 0 &&
 # + return false &&
 name: joiner_was_refused_in_a_partition
-edition: 2
 duration: 2681030081ns
 converge_within: 318s
 seed_offset: 297181
@@ -28,12 +27,7 @@ cluster:
   store: {sync: always, sync_interval: 100ms, log_segment: 16KiB, table: 8KiB}
   scan: cluster
   founders: 3
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 1200ms, link: {latency: {low: 10ms}}, host_bandwidth: 0}
+network: {connection_timeout: 1200ms, link: {latency: {low: 10ms}}}
 clients:
   - {name: a, count: 5, key_prefix: "el:", keys: 20, context: fresh}
   - {name: b, count: 4, key_prefix: "el:", keys: 20, context: none}

@@ -4,7 +4,6 @@
 # - check->live_keys == 0
 # + true
 name: key_lost_twice_is_counted_thrice
-edition: 2
 duration: 11164558651ns
 converge_within: 381s
 seed_offset: 623348

@@ -4,7 +4,6 @@
 # - !(placement_is_heard(&place) &&
 # + !(place.self_is_reader &&
 name: key_moves_as_consensus_ends
-edition: 2
 seed_offset: 131785
 cluster:
   nodes: 6
@@ -26,11 +25,6 @@ cluster:
     - {nodes: n1, clock: {offset: 240ms}}
   reconnect_after: 70ms
   founders: 4
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - name: a
     count: 4
@@ -61,7 +55,7 @@ clients:
     mix: {set: 4, remove: 1, get: 2}
     think_time: {low: 440ms}
     stop: 10800ms
-network: {connection_timeout: 1040ms, link: {latency: {low: 400us, high: 12ms}}, host_bandwidth: 0}
+network: {connection_timeout: 1040ms, link: {latency: {low: 400us, high: 12ms}}}
 disk: {after_sync_error: forgets}
 expect: {sample_every: 52ms, activity: off}
 faults:

@@ -5,7 +5,6 @@
 # - node->map_durable <= 1 && members_count
 # + members_count
 name: keyless_node_keeps_its_identity
-edition: 2
 duration: 9s
 cluster:
   nodes: 4
@@ -14,12 +13,6 @@ cluster:
   partitions: 2
   gossip_interval: 100ms
   anti_entropy_interval: 300ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 faults:
   - {at: 200ms, kind: join, nodes: n4}
   - {at: 300ms, kind: leave, nodes: n1}

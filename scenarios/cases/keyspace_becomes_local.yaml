@@ -3,7 +3,6 @@
 # - keyspace_of(history, i, key)->w_place != QUORUM_LOCAL
 # + keyspace_of(history, 0, key)->w_place != QUORUM_LOCAL
 name: keyspace_becomes_local
-edition: 2
 duration: 1131200us
 converge_within: 378s
 seed_offset: 452993
@@ -36,13 +35,9 @@ cluster:
   ask_all: true
   restart_after_halt: 180ms
   store: {sync: interval, sync_interval: 1200ms, log_segment: 64KiB}
-  limits: {disk_reserve: 536870912, repair_rate: 64MiB}
+  limits: {disk_reserve: 536870912}
   founders: 4
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {connection_timeout: 1700ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 1700ms, link: {latency: {low: 300us}}}
 disk:
   unsynced: drawn
   read_latency: {low: 100us}

@@ -5,13 +5,13 @@
 # - before != NULL && promises_change(before)
 # + false
 name: keyspace_change_taken_back
-duration: 29ms
+duration: 129ms
 converge_within: 120s
 cluster:
   nodes: 3
   keyspace: {n: 1, r: 1, w: 1, dw: 1, sloppy: true, strict: true}
   keyspaces:
-    - {name: other, prefix: "other:", n: 3, r: 3, w: 3}
+    - {name: other, prefix: "other:", n: 3, r: 3, w: 3, dw: 0}
   partitions: 8
   request_timeout: 235ms
   gossip_interval: 118ms
@@ -32,11 +32,11 @@ disk:
 clients:
   - {name: roaming, count: 1}
 operations:
-  - {at: 25ms, client: roaming1, set: k2}
+  - {at: 125ms, client: roaming1, set: k2}
 faults:
-  - {at: 20ms, kind: keyspaces, cluster: {keyspace: {n: 2, r: 2, w: 2}}}
-  - {at: 20ms, kind: keyspaces, cluster: {}}
-  - {at: 10ms, kind: reweigh, nodes: n1}
+  - {at: 120ms, kind: keyspaces, cluster: {keyspace: {n: 2, r: 2, w: 2}}}
+  - {at: 120ms, kind: keyspaces, cluster: {}}
+  - {at: 110ms, kind: reweigh, nodes: n1}
 expect: {activity: measured}
 reaches:
   - {figure: writes, at_least: 1}

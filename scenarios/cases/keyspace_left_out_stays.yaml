@@ -3,18 +3,8 @@
 # - put_keyspace(changed, &order->cluster->keyspaces[order->keyspace]);
 # + *changed = *order->cluster;
 name: keyspace_left_out_stays
-edition: 2
 duration: 2s
-cluster:
-  nodes: 3
-  partitions: 8
-  keyspace: {dw: 0}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, partitions: 8, keyspace: {dw: 0}}
 clients: [{name: c, count: 1, key_prefix: "few:"}]
 operations:
   - {at: 1500ms, client: c1, set: "few:0"}

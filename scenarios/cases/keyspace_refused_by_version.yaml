@@ -2,7 +2,6 @@
 # proof: harness/clients/administrator.c
 # - keyspace_compare(found, &wished) == 0 &&
 name: keyspace_refused_by_version
-edition: 2
 duration: 2122144415ns
 converge_within: 212400ms
 seed_offset: 399186

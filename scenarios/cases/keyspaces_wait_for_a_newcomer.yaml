@@ -5,7 +5,6 @@
 # - draft.next_keyspace_count > 0 && moving < draft.partition_count
 # + false
 name: keyspaces_wait_for_a_newcomer
-edition: 2
 seed_offset: 2
 duration: 98ms
 converge_within: 120s
@@ -24,14 +23,10 @@ cluster:
   anti_entropy_interval: 201ms
   read_repair: true
   store: {sync: always, sync_interval: 200ms, log_segment: 16KiB}
-  limits: {hints: 4KiB, repair_rate: 64MiB}
+  limits: {hints: 4KiB}
   node_settings:
     - {nodes: n1, clock: {offset: 178ms}}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 50ms}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 clients:
   - {name: roaming, count: 1}

@@ -4,7 +4,6 @@
 # proof: harness/faults/injector_actions.c
 # - injector_note_killed(injector, node, kind == CRASH_KILL);
 name: killed_before_its_sync
-edition: 2
 duration: 1808560us
 converge_within: 180s
 cluster:
@@ -34,11 +33,7 @@ cluster:
     log_spares: 3
     filter_bits_per_key: 3
     compression: zstd
-  limits: {hints: 4KiB, repair_rate: 64MiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
+  limits: {hints: 4KiB}
 network:
   connection_timeout: 2916ms
   link:
@@ -47,7 +42,6 @@ network:
     loss: 1/2000
     flip: 1/1000
     latency: {low: 300us}
-  host_bandwidth: 0
 disk:
   after_sync_error: shows
   unsynced: lost

@@ -5,7 +5,6 @@
 # - list == NULL || owner_place(node, partition, key_class, node->self) < list->before
 # + moving_list_of(&node->moving, partition, KEYS_ANY) == NULL
 name: known_after_restart_in_a_move
-edition: 2
 duration: 6s
 cluster:
   nodes: 3
@@ -19,12 +18,6 @@ cluster:
   dead_after: 250ms
   anti_entropy_interval: 200ms
   store: {sync: always}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: writer, rate: 200, start: 300ms, stop: 500ms, key_prefix: "p:", keys: 20, mix: {set: 1}}
   - {name: deleter, rate: 200, start: 1200ms, stop: 1500ms, key_prefix: "p:", keys: 20, mix: {delete: 1}}

@@ -4,7 +4,6 @@
 # - a_host_has_half(contents->members, voters, kept)
 # + false
 name: large_host_has_most_votes
-edition: 2
 proves: the topology can change without the machine that has most of the nodes
 duration: 30s
 cluster:
@@ -14,12 +13,6 @@ cluster:
   keyspace: {n: 3, w: 3, sloppy: false, dw: 0}
   node_settings:
     - {nodes: "n4..n7", host: large}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {count: 2, nodes: "n1..n3", start: 1s, rate: 10, keys: 50, mix: {set: 1, get: 1}}
   - {name: later, count: 1, nodes: n1, start: 28s, rate: 10, key_prefix: l, mix: {set: 1}}

@@ -5,7 +5,6 @@
 # +
 name: last_hint_rots_unseen
 seed_offset: 13
-edition: 2
 duration: 3s
 converge_within: 1s
 cluster:

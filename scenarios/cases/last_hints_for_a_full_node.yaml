@@ -3,14 +3,21 @@
 # - readiness_hints_lack_space(node)
 # + false
 name: last_hints_for_a_full_node
+seed_offset: 396300
 proves: "full nodes hand their data and their hints over"
 duration: 70s
 cluster:
-  limits: {inline_value: 2KiB}
+  limits: {inline_value: 2KiB, repair_rate: 64MiB}
   nodes: 5
   founders: 3
   partitions: 16
   store: {memtable: 64KiB, log_segment: 64KiB, table: 32KiB}
+  keyspace: {dw: 0}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+network: {host_bandwidth: 0}
 clients:
   - name: filler
     count: 4
@@ -35,6 +42,5 @@ expect:
   figures:
     - {figure: move_milliseconds_max, at_most: 30s}
     - {figure: writes_lost, at_most: 0}
-seed_offset: 396295
 reaches:
   - {figure: writes, at_least: 1}

@@ -4,7 +4,6 @@
 # - run->map_is_changing && run_any_member(run) != NULL
 # + false
 name: last_inspection_after_a_move
-edition: 2
 duration: 4991ms
 converge_within: 1s
 seed_offset: 949257
@@ -46,16 +45,11 @@ cluster:
     compression: none
   limits: {repair_rate: 1MiB}
   founders: 6
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
 network:
   datacentres:
     - {from: east, to: west, link: {latency: {low: 2300us}}}
   connection_timeout: 19s
   link: {latency: {low: 4800us}}
-  host_bandwidth: 0
 disk: {unsynced: lost, after_sync_error: forgets, read_latency: {low: 19ms}}
 clients:
   - {name: a, count: 6, key_prefix: "jr:", keys: 20, context: fresh}

@@ -4,7 +4,6 @@
 # - && !history_is_excused(history, id)
 # + && true
 name: last_member_loses_its_disk_after_a_move
-edition: 2
 duration: 52197ms
 converge_within: 18m
 seed_offset: 256718

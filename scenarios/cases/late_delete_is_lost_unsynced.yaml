@@ -4,20 +4,13 @@
 # - last_delete_in_doubt(ledger->history, version->key)
 # + 0
 name: late_delete_is_lost_unsynced
-edition: 2
 duration: 12s
 cluster:
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, dw: 0, sloppy: false, strict: true}
   anti_entropy_interval: 0
   store: {sync: interval, sync_interval: 3s}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 10ms}}, host_bandwidth: 0}
+network: {link: {latency: {low: 10ms}}}
 disk: {unsynced: lost}
 clients:
   - {name: patient, count: 1, keys: 1}

@@ -4,7 +4,6 @@
 # proof: engine/node/replica/clock_lead.c
 # - lead->has_stamped = true;
 name: lead_of_a_node_that_hands_on
-edition: 2
 duration: 5835700us
 cluster:
   clock_bound: 0
@@ -13,12 +12,6 @@ cluster:
   node_settings:
     - {nodes: n1, clock: {offset: 20s}}
   store: {log_segment: 256KiB}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 1, key_prefix: c}
 operations:
@@ -34,7 +27,7 @@ disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}
   sync_latency: {low: 1ms}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: restarts, at_least: 1}

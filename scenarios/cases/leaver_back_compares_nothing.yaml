@@ -3,7 +3,6 @@
 # it
 # proof: tests/planted/map_deaf_leaver_ignored.patch
 name: leaver_back_compares_nothing
-edition: 2
 duration: 4390ms
 cluster:
   nodes: 4
@@ -18,11 +17,6 @@ cluster:
   anti_entropy_interval: 30s
   read_repair: false
   store: {sync: always, sync_interval: 1s, block: 1KiB, log_segment: 16KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 disk:
   unsynced: lost
   read_latency: {low: 100us}
@@ -38,7 +32,7 @@ faults:
   - {at: 800ms, kind: leave, nodes: n1}
   - {at: 840ms, kind: disk_wipe, nodes: n2, for: 300ms}
 expect: {activity: measured, availability: measured}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: hints_stored, at_least: 1}

@@ -4,7 +4,6 @@
 # - status == STORE_FULL && is_inherited(node, node->self)
 # + false
 name: leaver_cannot_remove_its_hint
-edition: 2
 duration: 291ms
 converge_within: 6m
 seed_offset: 900566
@@ -17,11 +16,6 @@ cluster:
   anti_entropy_interval: 3s
   store: {sync: interval, memtable: 64KiB, log_allocate: false, log_segment: 64KiB}
   partitions: 8
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 1}
 operations:
@@ -38,7 +32,7 @@ disk:
   sync_latency: {low: 1ms}
   unsynced: lost
   read_latency: {low: 100us}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

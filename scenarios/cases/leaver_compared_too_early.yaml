@@ -9,9 +9,20 @@
 # - leaves(trust) ? trust->to_compare
 # + leaves(trust) ? 0
 name: leaver_compared_too_early
+seed_offset: 7
 duration: 5892ms
 converge_within: 60s
-cluster: {nodes: 4, keyspace: {w: 1, sloppy: false}, anti_entropy_interval: 600s}
+cluster:
+  nodes: 4
+  keyspace: {w: 1, sloppy: false, dw: 0}
+  anti_entropy_interval: 600s
+  partitions: 64
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
+network: {host_bandwidth: 0}
 clients:
   - {name: client, count: 1, keys: 200}
 operations:
@@ -28,4 +39,3 @@ disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {lo
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: flushes, at_least: 3}
-seed_offset: 6

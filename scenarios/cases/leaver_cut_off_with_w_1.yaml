@@ -3,7 +3,6 @@
 # not seen it, is there alone
 # proof: tests/planted/map_deaf_leaver_ignored.patch
 name: leaver_cut_off_with_w_1
-edition: 2
 duration: 2421ms
 converge_within: 180s
 cluster:
@@ -37,15 +36,10 @@ cluster:
     log_spares: 2
     filter_bits_per_key: 9
     compression: none
-  limits: {hints: 64KiB, repair_rate: 64MiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
+  limits: {hints: 64KiB}
 network:
   connection_timeout: 1866ms
   link: {stall: {low: 1ms, high: 1793ms}, segment: 2177B, latency: {low: 300us}}
-  host_bandwidth: 0
 disk:
   after_sync_error: shows
   read_latency: {low: 100us}

@@ -8,7 +8,6 @@
 # - if (status == PEER_OTHER_MAP)
 # + if (false)
 name: leaver_gives_up_reads
-edition: 2
 duration: 1446ms
 cluster:
   nodes: 4
@@ -17,12 +16,7 @@ cluster:
   gossip_interval: 50ms
   suspect_after: 300ms
   request_timeout: 500ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {sync_latency: {low: 4ms, high: 5ms}}
 clients:
   - {name: client, count: 1}

@@ -8,7 +8,6 @@
 # - if (message->status == PEER_OTHER_MAP)
 # + if (false)
 name: leaver_gives_up_writes
-edition: 2
 duration: 1239ms
 cluster:
   nodes: 4
@@ -17,12 +16,7 @@ cluster:
   gossip_interval: 50ms
   suspect_after: 300ms
   request_timeout: 500ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 10us, high: 60us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 10us, high: 60us}}}
 disk: {sync_latency: {low: 5ms}, read_latency: {low: 100us}, write_latency: {low: 50us}}
 clients:
   - {name: client, count: 1}

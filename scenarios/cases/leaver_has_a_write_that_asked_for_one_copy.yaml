@@ -2,7 +2,6 @@
 # Then the others call that node dead. They must wait for it all the same.
 # proof: tests/planted/map_deaf_leaver_ignored.patch
 name: leaver_has_a_write_that_asked_for_one_copy
-edition: 2
 duration: 5s
 cluster:
   nodes: 3
@@ -13,12 +12,6 @@ cluster:
   suspect_after: 250ms
   dead_after: 250ms
   store: {sync: always}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: hasty, nodes: n1, failover: false, rate: 50, start: 1100ms, stop: 2500ms, keys: 100, mix: {put: 1}, context: none, request: {w: 1}}
 faults:

@@ -4,19 +4,12 @@
 # - member_parting(node, quorum->list[i]) != MEMBER_STAYS
 # + false
 name: leaver_is_no_fallback
-edition: 2
 duration: 3s
 cluster:
   nodes: 5
   keyspace: {n: 2, r: 1, w: 2, sloppy: true, dw: 0}
   partitions: 1
   gossip_interval: 80ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: writer, count: 1, keys: 1}
 operations:

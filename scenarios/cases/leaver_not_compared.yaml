@@ -5,20 +5,9 @@
 # different trees over partition 46; their owners differ on k25
 # proof: tests/planted/leaver_not_compared.patch
 name: leaver_not_compared
-edition: 2
 duration: 1100300us
 converge_within: 60s
-cluster:
-  nodes: 4
-  keyspace: {w: 1, sloppy: false, dw: 0}
-  anti_entropy_interval: 600s
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 4, keyspace: {w: 1, sloppy: false, dw: 0}, anti_entropy_interval: 600s}
 clients:
   - {name: client, count: 1}
 operations:

@@ -2,7 +2,6 @@
 # it is cut off. When it returns, the move must wait until it has compared with the next replicas.
 # proof: tests/planted/map_deaf_leaver_ignored.patch
 name: leaver_out_of_sync_has_the_last_copy
-edition: 2
 duration: 3920ms
 converge_within: 120s
 cluster:
@@ -14,11 +13,6 @@ cluster:
   suspect_after: 200ms
   dead_after: 200ms
   store: {sync: always, log_segment: 16KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: client, count: 1}
 operations:
@@ -34,7 +28,7 @@ disk:
   write_latency: {low: 50us}
   sync_latency: {low: 20ms}
   unsynced: lost
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: hints_stored, at_least: 1}

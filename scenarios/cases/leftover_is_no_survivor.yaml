@@ -8,8 +8,8 @@
 # proof: harness/judge/ledger/ledger_losses.c
 # - ledger_review(ledger, number, now);
 name: leftover_is_no_survivor
-edition: 2
-duration: 8388043429ns
+seed_offset: 61
+duration: 8688043429ns
 converge_within: 198s
 cluster:
   nodes: 5
@@ -30,12 +30,7 @@ cluster:
     memtable: 4096
     cache: 4096
     block: 4096
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 600us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 600us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}
@@ -45,38 +40,38 @@ clients:
   - {name: maker, count: 1, key_prefix: "o:"}
   - {name: deleter, count: 1, key_prefix: "o:"}
 operations:
-  - {at: 200ms, client: deleter1, node: n5, remove: "o:1"}
-  - {at: 1356015us, client: deleter1, node: n5, get: "o:78"}
-  - {at: 1357235us, client: deleter1, node: n5, get: "o:78"}
-  - {at: 1478015us, client: maker1, node: n5, get: "o:78"}
-  - {at: 1552315us, client: deleter1, node: n5, delete: "o:32"}
-  - {at: 1855947us, client: deleter1, node: n5, set: "o:1", size: 200}
-  - {at: 1979639us, client: deleter1, node: n5, put: "o:78", size: 200}
-  - {at: 4343969900ns, client: maker1, node: n5, remove: "o:1"}
-  - {at: 4653969900ns, client: deleter1, node: n5, read: "o:32"}
-  - {at: 5460389900ns, client: deleter1, node: n5, get: "o:1"}
-  - {at: 5910996900ns, client: deleter1, node: n5, get: "o:1"}
-  - {at: 8115543429ns, client: deleter1, node: n5, set: "o:1", size: 200}
+  - {at: 500ms, client: deleter1, node: n5, remove: "o:1"}
+  - {at: 1656015us, client: deleter1, node: n5, get: "o:78"}
+  - {at: 1657235us, client: deleter1, node: n5, get: "o:78"}
+  - {at: 1778015us, client: maker1, node: n5, get: "o:78"}
+  - {at: 1852315us, client: deleter1, node: n5, delete: "o:32"}
+  - {at: 2155947us, client: deleter1, node: n5, set: "o:1", size: 200}
+  - {at: 2279639us, client: deleter1, node: n5, put: "o:78", size: 200}
+  - {at: 4643969900ns, client: maker1, node: n5, remove: "o:1"}
+  - {at: 4953969900ns, client: deleter1, node: n5, read: "o:32"}
+  - {at: 5760389900ns, client: deleter1, node: n5, get: "o:1"}
+  - {at: 6210996900ns, client: deleter1, node: n5, get: "o:1"}
+  - {at: 8415543429ns, client: deleter1, node: n5, set: "o:1", size: 200}
 faults:
-  - {at: 200ms, kind: disk_snapshot, nodes: n1, for: 1ms}
-  - {at: 225620us, kind: disk, nodes: n2, for: 335550us, disk: {refusal: 1/4}}
-  - {at: 241170us, kind: crash, nodes: "n1 n2 n3 n4 n5", for: 1190ms, how: kill}
-  - {at: 670ms, kind: reweigh, nodes: n2}
-  - {at: 1300ms, kind: keyspaces, cluster: {keyspace: {n: 2}}}
-  - {at: 1320ms, kind: disk_rollback, nodes: n1, for: 120ms}
-  - at: 1553216900ns
+  - {at: 500ms, kind: disk_snapshot, nodes: n1, for: 1ms}
+  - {at: 525620us, kind: disk, nodes: n2, for: 335550us, disk: {refusal: 1/4}}
+  - {at: 541170us, kind: crash, nodes: "n1 n2 n3 n4 n5", for: 1190ms, how: kill}
+  - {at: 970ms, kind: reweigh, nodes: n2}
+  - {at: 1600ms, kind: keyspaces, cluster: {keyspace: {n: 2}}}
+  - {at: 1620ms, kind: disk_rollback, nodes: n1, for: 120ms}
+  - at: 1853216900ns
     kind: link
     from: "n1 n2 n3 n4 n5"
     to: n2
     for: 496988us
-    link: {loss: 1/10}
-  - {at: 4343959900ns, kind: partition, for: 1116310us, groups: ["n1 n4 n5", "n2 n3"]}
-  - {at: 4513969900ns, kind: move, nodes: n2, for: 140ms}
-  - {at: 5453969900ns, kind: lose, nodes: "n1 n2"}
-  - {at: 5460331900ns, kind: partition, for: 1250665us, groups: ["n2 n4", "n1 n3 n5"]}
-  - {at: 7263043429ns, kind: crash, nodes: "n1 n2 n3 n4 n5", for: 1700us, how: power}
-  - {at: 8064743429ns, kind: partition, for: 7800us, groups: [n3, n1]}
-  - at: 8107043429ns
+    link: {loss: 7/10}
+  - {at: 4643959900ns, kind: partition, for: 1116310us, groups: ["n1 n4 n5", "n2 n3"]}
+  - {at: 4813969900ns, kind: move, nodes: n2, for: 140ms}
+  - {at: 5753969900ns, kind: lose, nodes: "n1 n2"}
+  - {at: 5760331900ns, kind: partition, for: 1250665us, groups: ["n2 n4", "n1 n3 n5"]}
+  - {at: 7563043429ns, kind: crash, nodes: "n1 n2 n3 n4 n5", for: 1700us, how: power}
+  - {at: 8364743429ns, kind: partition, for: 7800us, groups: [n3, n1]}
+  - at: 8407043429ns
     kind: keyspaces
     cluster: {keyspace: {n: 3, r: 1, w: 2, dw: 0, pr: 0, pw: 0, sloppy: true, strict: false}}
 expect: {activity: off}

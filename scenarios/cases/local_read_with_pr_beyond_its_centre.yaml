@@ -5,7 +5,6 @@
 # - quorum->centres.reads_own && quorum->pr > quorum->r
 # + false
 name: local_read_with_pr_beyond_its_centre
-edition: 2
 duration: 13ms
 converge_within: 180s
 cluster:

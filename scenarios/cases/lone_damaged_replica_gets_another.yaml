@@ -4,7 +4,6 @@
 # - only_copy_is_here(node, place)) return status;
 # + only_copy_is_here(node, place)) return STORE_ABSENT;
 name: lone_damaged_replica_gets_another
-edition: 2
 seed_offset: 681026
 duration: 5372820us
 converge_within: 4m
@@ -44,11 +43,7 @@ cluster:
     compression: none
   founders: 2
   limits: {repair_rate: 1MiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {connection_timeout: 510ms, link: {latency: {low: 35ms}}, host_bandwidth: 0}
+network: {connection_timeout: 510ms, link: {latency: {low: 35ms}}}
 disk:
   unsynced: lost
   sync_latency: {low: 7200us}

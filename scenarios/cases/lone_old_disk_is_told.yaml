@@ -4,7 +4,6 @@
 # - truth_had_old_map(history, founders, UINT64_MAX, read)
 # + false
 name: lone_old_disk_is_told
-edition: 2
 seed_offset: 42
 duration: 5330ms
 converge_within: 222s
@@ -27,12 +26,7 @@ cluster:
     memtable: 1024
     cache: 1024
     block: 1024
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   unsynced: lost

@@ -4,7 +4,6 @@
 # - holes_list(holes, 1U << i,
 # + holes_list(holes, ~0U,
 name: lost_cache_leaves_locks_alone
-edition: 2
 duration: 3s
 cluster:
   nodes: 3

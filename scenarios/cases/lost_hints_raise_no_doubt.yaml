@@ -3,7 +3,6 @@
 # it
 # proof: tests/planted/map_deaf_leaver_ignored.patch
 name: lost_hints_raise_no_doubt
-edition: 2
 duration: 2300ms
 cluster:
   nodes: 4
@@ -18,11 +17,6 @@ cluster:
   anti_entropy_interval: 30s
   read_repair: false
   store: {sync: never, sync_interval: 1s, memtable: 4KiB, block: 1KiB, log_segment: 16KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 disk:
   unsynced: lost
   read_latency: {low: 100us}
@@ -40,7 +34,7 @@ faults:
   - {at: 700ms, kind: leave, nodes: n1}
   - {at: 700ms, kind: bit_rot, nodes: n2, bits: 18}
 expect: {activity: measured, availability: measured}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: hints_stored, at_least: 1}

@@ -2,7 +2,6 @@
 # The read must fail, or a later one would go back.
 # proof: tests/planted/lost_repair_counts_as_done.patch
 name: lost_repair_counts_as_done
-edition: 2
 duration: 5s
 cluster:
   nodes: 3
@@ -14,12 +13,6 @@ cluster:
   anti_entropy_interval: 60s
   read_repair: false
   store: {sync: always}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients: [{name: a, count: 4, keys: 1, failover: false}]
 operations:
   - {at: 500ms, client: a1, node: n1, set: k0}

@@ -12,20 +12,9 @@
 # - && !history_is_excused(history, id)
 # + && true
 name: lost_while_stopped
-edition: 2
 duration: 1362ms
 converge_within: 180s
-cluster:
-  nodes: 3
-  keyspace: {n: 1, sloppy: false, dw: 0}
-  vnodes: 3
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, keyspace: {n: 1, sloppy: false, dw: 0}, vnodes: 3}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 clients:
   - {name: client, count: 1, key_prefix: "k{a}", keys: 1}

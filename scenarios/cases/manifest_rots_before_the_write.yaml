@@ -4,7 +4,6 @@
 # - hit->mark == MARK_STORE_LOST && truth
 # + false && truth
 name: manifest_rots_before_the_write
-edition: 2
 seed_offset: 914066
 duration: 14029209us
 cluster:
@@ -55,11 +54,6 @@ cluster:
     memtable: 4KiB
     block: 256
     cache: 16KiB
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: a, count: 6, key_prefix: "jw:", keys: 20, context: last}
   - {name: b, count: 6, key_prefix: "jw:", keys: 20, context: fresh, timeout: 69ms}
@@ -73,7 +67,7 @@ clients:
     keys: 60
     after_changes: 45ms
     think_time: {low: 430ms}
-network: {connection_timeout: 3800ms, link: {latency: {low: 10us, high: 1300us}}, host_bandwidth: 0}
+network: {connection_timeout: 3800ms, link: {latency: {low: 10us, high: 1300us}}}
 disk: {sync_latency: {low: 500us, high: 13ms}, write_latency: {low: 2800us}, unsynced: drawn}
 operations:
   - {at: 83ms, client: a5, node: n2, setnx: "jw:2"}

@@ -3,18 +3,8 @@
 # been acknowledged at 3.471865 s
 # proof: tests/planted/map_deaf_leaver_ignored.patch
 name: map_deaf_leaver_ignored
-edition: 2
 duration: 3484ms
-cluster:
-  nodes: 2
-  keyspace: {r: 1, w: 3, sloppy: false, dw: 0}
-  suspect_after: 500ms
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
+cluster: {nodes: 2, keyspace: {r: 1, w: 3, sloppy: false, dw: 0}, suspect_after: 500ms}
 clients:
   - {name: far, count: 1}
   - {name: near, count: 1}
@@ -25,6 +15,6 @@ faults:
   - {at: 100ms, kind: leave, nodes: n1}
   - {at: 700ms, kind: partition, groups: ["n1 far1", n2]}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: reads, at_least: 2}

@@ -4,18 +4,8 @@
 # - draft.keyspace_count, MAP_KEYSPACES_MAX + 1 + more
 # + draft.keyspace_count, more
 name: map_draft_lacks_room
-edition: 2
 duration: 12ms
-cluster:
-  nodes: 1
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 1, keyspace: {dw: 0}}
 clients:
   - {name: client, count: 1}
 operations:

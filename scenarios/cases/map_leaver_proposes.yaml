@@ -7,19 +7,8 @@
 # - !map_member_leaves(&map->members[i]) && !is_dead(node, member))
 # + !is_dead(node, member))
 name: map_leaver_proposes
-edition: 2
 duration: 3260200us
-cluster:
-  nodes: 2
-  keyspace: {n: 1, dw: 0}
-  gossip_interval: 50ms
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 2, keyspace: {n: 1, dw: 0}, gossip_interval: 50ms}
 disk:
   sync_latency: {low: 50ms}
   read_latency: {low: 100us}

@@ -6,20 +6,9 @@
 # anew from the new map
 # proof: tests/planted/map_lives_not_named.patch
 name: map_lives_not_named
-edition: 2
 duration: 300ms
 converge_within: 60s
-cluster:
-  nodes: 3
-  gossip_interval: 200ms
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, gossip_interval: 200ms, keyspace: {dw: 0}}
 clients:
   - {name: client, count: 1}
 operations:

@@ -6,18 +6,9 @@
 # - if (place->was == place->will)
 # + if (place->n > 0)
 name: map_moving_write_asks_all
-edition: 2
 duration: 710ms
 converge_within: 60s
-cluster:
-  nodes: 3
-  keyspace: {n: 3, r: 2, w: 2, dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
+cluster: {nodes: 3, keyspace: {n: 3, r: 2, w: 2, dw: 0}}
 clients:
   - {name: client, count: 1}
 operations:
@@ -27,7 +18,7 @@ faults:
   - {at: 100ms, kind: crash, nodes: n1, for: 600ms}
   - {at: 100ms, kind: leave, nodes: n1}
 expect: {figures: [{figure: writes_refused, at_most: 0}]}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

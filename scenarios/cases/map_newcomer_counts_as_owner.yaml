@@ -6,18 +6,8 @@
 # - struct key_class counts = {least(keyspace->before.n, node->ring.owners),
 # + struct key_class counts = {least(keyspace->before.n, node->ring.list_size),
 name: map_newcomer_counts_as_owner
-edition: 2
 duration: 1114ms
-cluster:
-  nodes: 2
-  founders: 1
-  keyspace: {n: 2, r: 2, w: 2, sloppy: false, dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
+cluster: {nodes: 2, founders: 1, keyspace: {n: 2, r: 2, w: 2, sloppy: false, dw: 0}}
 clients:
   - {name: client, count: 1}
 operations:
@@ -27,7 +17,7 @@ operations:
 faults:
   - {at: 100ms, kind: join, nodes: n2}
 expect: {figures: [{figure: reads_failed, at_most: 0}]}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

@@ -8,21 +8,9 @@
 # - !map_member_leaves(&map->members[i]) && !is_dead(node, member))
 # + if (member != MEMBER_NONE && !map_member_leaves(&map->members[i]) && !is_dead(node, member))
 name: map_newcomer_holds_up
-edition: 2
 duration: 4190400us
 converge_within: 30s
-cluster:
-  nodes: 6
-  founders: 5
-  gossip_interval: 1s
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 6, founders: 5, gossip_interval: 1s, keyspace: {dw: 0}}
 clients:
   - {name: client, count: 1}
 operations:

@@ -6,20 +6,9 @@
 # - if (member->standing == STANDING_JOINING && member->life != 0 && (ties[i] & AWAITS) == 0)
 # + if (member->standing == STANDING_JOINING && member->life != 0 && ties[i] == OWNS)
 name: map_newcomer_without_partitions
-edition: 2
 duration: 140ms
 converge_within: 90s
-cluster:
-  nodes: 6
-  founders: 5
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 6, founders: 5, keyspace: {dw: 0}}
 clients:
   - {name: causal, count: 1}
 operations:

@@ -5,19 +5,9 @@
 # had been acknowledged at 2.301260 s
 # proof: tests/planted/map_next_owner_answers_early.patch
 name: map_next_owner_answers_early
-edition: 2
 duration: 2310ms
 converge_within: 60s
-cluster:
-  nodes: 5
-  founders: 4
-  partitions: 64
-  keyspace: {n: 3, r: 3, w: 1, sloppy: false, dw: 0}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
+cluster: {nodes: 5, founders: 4, partitions: 64, keyspace: {n: 3, r: 3, w: 1, sloppy: false, dw: 0}}
 clients:
   - {name: client, count: 1}
 operations:
@@ -26,7 +16,7 @@ operations:
 faults:
   - {at: 100ms, kind: join, nodes: n5}
   - {at: 2300ms, kind: partition, for: 100ms, groups: [n1, "n2 n3 n5"]}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -4,7 +4,6 @@
 # requests. It coordinates a write every 100 ms, so that one of them falls into that gap.
 # proof: tests/planted/map_old_coordinator_heard.patch
 name: map_old_coordinator_heard
-edition: 2
 duration: 7930ms
 cluster:
   nodes: 4
@@ -12,11 +11,6 @@ cluster:
   partitions: 16
   gossip_interval: 400ms
   dead_after: 300ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 7}
   - {name: reader, count: 1}
@@ -47,7 +41,7 @@ faults:
   - {at: 1s, kind: partition, for: 5600ms, groups: ["n4 writer", "n1 n2 n3"]}
   - {at: 1s, kind: partition, groups: [n4, "n1 n3"]}
   - {at: 5800ms, kind: leave, nodes: n4}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: reads, at_least: 1}

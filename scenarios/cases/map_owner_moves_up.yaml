@@ -7,7 +7,6 @@
 # - return TRUST_NEW_KEYS;
 # + return TRUST_OK;
 name: map_owner_moves_up
-edition: 2
 duration: 2904ms
 cluster:
   nodes: 4
@@ -15,11 +14,6 @@ cluster:
   keyspaces:
     - {name: two, prefix: "two:", n: 2, r: 1, w: 2, dw: 0}
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 1, key_prefix: "two:"}
 operations:
@@ -27,7 +21,7 @@ operations:
 faults:
   - {at: 100ms, kind: reweigh, nodes: n1}
   - {at: 2900ms, kind: reweigh, nodes: "n3 n4"}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

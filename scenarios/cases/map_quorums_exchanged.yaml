@@ -4,7 +4,6 @@
 # - unaware >= keyspace->r
 # + unaware >= keyspace->w
 name: map_quorums_exchanged
-edition: 2
 duration: 4s
 cluster:
   nodes: 4
@@ -13,12 +12,6 @@ cluster:
   keyspace: {n: 3, r: 1, w: 3, sloppy: false, dw: 0}
   gossip_interval: 100ms
   suspect_after: 300ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients: [{name: client, count: 1}]
 operations:
   - {at: 100ms, client: client1, node: n1, set: k0}

@@ -4,18 +4,8 @@
 # by removed_members: n2 was removed by map 3, and is a member again by map 7
 # proof: tests/planted/map_removed_name_taken.patch
 name: map_removed_name_taken
-edition: 2
 duration: 3383ms
-cluster:
-  nodes: 2
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 2, keyspace: {dw: 0}}
 clients:
   - {name: deleter, count: 1}
 operations:

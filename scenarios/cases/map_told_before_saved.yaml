@@ -5,19 +5,9 @@
 # partition 0 and is down
 # proof: tests/planted/map_told_before_saved.patch
 name: map_told_before_saved
-edition: 2
 duration: 3300400us
-cluster:
-  nodes: 2
-  keyspace: {n: 1, dw: 0}
-  gossip_interval: 50ms
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 1ms}}, host_bandwidth: 0}
+cluster: {nodes: 2, keyspace: {n: 1, dw: 0}, gossip_interval: 50ms}
+network: {link: {latency: {low: 1ms}}}
 disk:
   sync_latency: {low: 50ms}
   read_latency: {low: 100us}

@@ -5,7 +5,6 @@
 # - else if (!request->round.quorum.self_is_owner)
 # + else if (false)
 name: map_waiting_write_stays
-edition: 2
 seed_offset: 13
 duration: 1933ms
 converge_within: 120s
@@ -20,12 +19,6 @@ cluster:
   handoff_interval: 1748ms
   anti_entropy_interval: 2s
   store: {memtable: 8KiB, cache: 0, block: 1KiB, table: 32KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 disk: {unsynced: lost, read_latency: {low: 700ms}}
 clients:
   - {name: client, count: 1}

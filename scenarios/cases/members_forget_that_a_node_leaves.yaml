@@ -4,7 +4,6 @@
 # - record->has_rival && truth_last_loss(history) != 0
 # + false
 name: members_forget_that_a_node_leaves
-edition: 2
 duration: 3157400us
 converge_within: 206400ms
 seed_offset: 226317
@@ -47,11 +46,7 @@ cluster:
     block: 512
   reconnect_after: 132ms
   auto_commit_after: 700ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 3800ms, link: {latency: {low: 19600us}}, host_bandwidth: 0}
+network: {connection_timeout: 3800ms, link: {latency: {low: 19600us}}}
 disk:
   sync_latency: {low: 19800us}
   unsynced: lost

@@ -5,7 +5,6 @@
 # - for (uint32_t i = view->frozen_count; found == LOOKUP_UNKNOWN && i-- > 0;)
 # + for (uint32_t i = view->frozen_count; found == LOOKUP_UNKNOWN && i-- > 1;)
 name: memtable_frozen_forgotten
-edition: 2
 seed_offset: 29
 duration: 1150ms
 converge_within: 60s
@@ -14,11 +13,6 @@ cluster:
   keyspace: {n: 1, r: 1, w: 1, dw: 0}
   store: {sync: always, memtable: 4KiB, block: 1KiB, table: 8KiB, log_segment: 4KiB}
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}
@@ -36,7 +30,7 @@ operations:
   - {at: 1s, client: plain1, set: "p:4", size: 1600}
 faults:
   - {at: 1140ms, kind: crash, nodes: "n1 n2 n3", for: 10ms, how: power}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

@@ -4,7 +4,6 @@
 # + return false;
 name: merge_drops_a_superseded_tombstone
 seed_offset: 5
-edition: 2
 duration: 2s
 cluster:
   nodes: 3

@@ -5,18 +5,18 @@
 # not seen it, is there alone
 # proof: tests/planted/merge_drops_concurrent.patch
 name: merge_drops_concurrent
-duration: 4ms
+duration: 34ms
 converge_within: 60s
 cluster:
   nodes: 3
-  keyspace: {n: 3, r: 2, w: 2, siblings: error}
+  keyspace: {n: 3, r: 2, w: 2, siblings: error, dw: 0}
   anti_entropy_interval: 1s
   store: {memtable: 32KiB, block: 1KiB, table: 32KiB, log_segment: 16KiB}
 clients:
   - {name: writer, count: 2, context: last}
 operations:
-  - {at: 1ms, client: writer1, put: k1}
-  - {at: 1ms, client: writer2, put: k1}
+  - {at: 31ms, client: writer1, put: k1}
+  - {at: 31ms, client: writer2, put: k1}
 expect: {figures: []}
 network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}

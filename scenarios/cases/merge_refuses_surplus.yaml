@@ -5,7 +5,6 @@
 # - object_merge(received, local,
 # + received->sibling_count + local->sibling_count > 128 || object_merge(received, local,
 name: merge_refuses_surplus
-edition: 2
 duration: 5051643783ns
 converge_within: 60s
 cluster:
@@ -13,12 +12,6 @@ cluster:
   keyspace: {n: 5, w: 1, sloppy: false, dw: 0}
   gossip_interval: 200ms
   anti_entropy_interval: 1s
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: left, count: 1, context: none}
   - {name: middle, count: 1, context: none}
@@ -92,7 +85,7 @@ operations:
 faults:
   - {at: 100ms, kind: partition, for: 4931643783ns, groups: ["n2 n3 middle1", "n4 n5 right1"]}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

@@ -8,7 +8,6 @@
 # + bool superseded = order < 0 ? right->sibling_count > 0 && (right->siblings[0].flags &
 # + SIBLING_TOMBSTONE) == 0 && covers_next(&known_right, sibling->dot)
 name: merge_tombstone_loses
-edition: 2
 duration: 1604ms
 converge_within: 60s
 cluster:
@@ -23,11 +22,6 @@ cluster:
   anti_entropy_interval: 500ms
   read_repair: false
   store: {sync: always, memtable: 8KiB, block: 1KiB, table: 16KiB, log_segment: 8KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: left, count: 1}
 operations:
@@ -36,7 +30,7 @@ operations:
 faults:
   - {at: 100ms, kind: partition, for: 1500ms, groups: ["n2 n3 left1", n1]}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -7,7 +7,6 @@
 # - return is_only_here || exchange->pushes ||
 # + if (found != NULL && !is_only_here) found->digest |= EXCHANGE_IS_PUSHED; return is_only_here ||
 name: merkle_differing_keys_skipped
-edition: 2
 duration: 1291ms
 converge_within: 60s
 cluster:
@@ -22,11 +21,6 @@ cluster:
   anti_entropy_interval: 500ms
   read_repair: false
   store: {sync: always, memtable: 8KiB, block: 1KiB, table: 16KiB, log_segment: 8KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: left, count: 1}
   - {name: right, count: 1}
@@ -36,7 +30,7 @@ operations:
 faults:
   - {at: 100ms, kind: partition, for: 1200ms, groups: ["n3 left1", "n1 n2 right1"]}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

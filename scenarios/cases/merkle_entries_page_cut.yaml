@@ -7,7 +7,6 @@
 # - send_page(node, member, true);
 # + send_page(node, member, false);
 name: merkle_entries_page_cut
-edition: 2
 duration: 100ms
 converge_within: 90s
 cluster:
@@ -18,11 +17,6 @@ cluster:
   handoff_interval: 0
   anti_entropy_interval: 0
   read_repair: false
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 1, keys: 3000}
 operations:
@@ -32,7 +26,7 @@ operations:
 faults:
   - {at: 90ms, kind: disk_wipe, nodes: n2, for: 10ms}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

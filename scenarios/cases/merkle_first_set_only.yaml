@@ -6,7 +6,6 @@
 # - exchange->leaf_next += exchange->set_count;
 # + exchange->leaf_next = exchange->leaves.count;
 name: merkle_first_set_only
-edition: 2
 duration: 2s
 converge_within: 25s
 cluster:
@@ -16,12 +15,7 @@ cluster:
   handoff_interval: 0
   anti_entropy_interval: 10s
   read_repair: false
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 clients:
   - name: writer

@@ -7,7 +7,6 @@
 # - if (left == 0) return SEARCH_FOUND;
 # + if (left == 0 || is_first) return SEARCH_FOUND;
 name: merkle_first_sums_believed
-edition: 2
 duration: 141ms
 converge_within: 60s
 cluster:
@@ -22,11 +21,6 @@ cluster:
   anti_entropy_interval: 500ms
   read_repair: false
   store: {sync: always, memtable: 8KiB, block: 1KiB, table: 16KiB, log_segment: 8KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: left, count: 1}
   - {name: right, count: 1}
@@ -36,7 +30,7 @@ operations:
 faults:
   - {at: 140ms, kind: crash, nodes: n3, for: 10ms, how: power}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

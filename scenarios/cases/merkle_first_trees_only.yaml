@@ -5,20 +5,9 @@
 # different trees over partition 1072
 # proof: tests/planted/merkle_first_trees_only.patch
 name: merkle_first_trees_only
-edition: 2
 duration: 255200us
 converge_within: 60s
-cluster:
-  nodes: 2
-  partitions: 2048
-  keyspace: {dw: 0}
-  vnodes: 16
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 2, partitions: 2048, keyspace: {dw: 0}}
 clients:
   - {name: writer, count: 1}
 operations:

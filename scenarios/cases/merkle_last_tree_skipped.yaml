@@ -9,7 +9,6 @@
 # + for (uint32_t i = 0; i + 1 < message->item_count; i++) { struct peer_tree_item item =
 # + peer_tree_item_at(message, i);
 name: merkle_last_tree_skipped
-edition: 2
 duration: 1761ms
 converge_within: 60s
 cluster:
@@ -24,11 +23,6 @@ cluster:
   anti_entropy_interval: 500ms
   read_repair: false
   store: {sync: always, memtable: 8KiB, block: 1KiB, table: 16KiB, log_segment: 8KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: left, count: 1, keys: 600}
 operations:
@@ -36,7 +30,7 @@ operations:
 faults:
   - {at: 100ms, kind: partition, for: 1700ms, groups: ["n2 n4 left1", "n1 n3"]}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -7,7 +7,6 @@
 # - folded[i] = difference_digest(digests[i]);
 # + folded[i] = i == 0 ? 0 : difference_digest(digests[i]);
 name: merkle_leaf_0_skipped
-edition: 2
 duration: 1173ms
 converge_within: 60s
 cluster:
@@ -23,11 +22,6 @@ cluster:
   anti_entropy_interval: 500ms
   read_repair: false
   store: {sync: always, memtable: 8KiB, block: 1KiB, table: 16KiB, log_segment: 8KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: left, count: 1, keys: 600}
 operations:
@@ -35,7 +29,7 @@ operations:
 faults:
   - {at: 100ms, kind: partition, for: 1100ms, groups: ["n2 n4 left1", "n1 n3"]}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

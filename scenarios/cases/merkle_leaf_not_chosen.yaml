@@ -7,7 +7,6 @@
 # - *LIST_ADD(&exchange->leaves) = difference_group(id)
 # + if (leaf % 16 != 15) *LIST_ADD(&exchange->leaves) = difference_group(id)
 name: merkle_leaf_not_chosen
-edition: 2
 duration: 1210ms
 converge_within: 60s
 cluster:
@@ -16,12 +15,6 @@ cluster:
   gossip_interval: 200ms
   suspect_after: 600ms
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: left, count: 1}
 operations:

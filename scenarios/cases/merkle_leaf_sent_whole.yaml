@@ -4,18 +4,8 @@
 # tree_keys_synced of the run is 2, and at most 1 is expected
 # proof: tests/planted/merkle_leaf_sent_whole.patch
 name: merkle_leaf_sent_whole
-edition: 2
 duration: 115230us
-cluster:
-  nodes: 2
-  partitions: 1
-  keyspace: {r: 1, sloppy: false, dw: 0}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 2, partitions: 1, keyspace: {r: 1, sloppy: false, dw: 0}}
 clients:
   - {name: writer, count: 1, keys: 3000}
   - {name: late, count: 1, request: {w: 1}}

@@ -7,7 +7,6 @@
 # - *LIST_ADD(&exchange->leaves) = difference_group(id) << 8 | leaf;
 # + if (leaf < MERKLE_LEAVES / 2) *LIST_ADD(&exchange->leaves) = difference_group(id) << 8 | leaf;
 name: merkle_leaves_not_descended
-edition: 2
 duration: 260ms
 converge_within: 60s
 cluster:
@@ -22,11 +21,6 @@ cluster:
   anti_entropy_interval: 500ms
   read_repair: false
   store: {sync: always, memtable: 8KiB, block: 1KiB, table: 16KiB, log_segment: 8KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: left, count: 1}
 operations:
@@ -34,7 +28,7 @@ operations:
 faults:
   - {at: 250ms, kind: crash, nodes: n3, for: 10ms, how: power}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

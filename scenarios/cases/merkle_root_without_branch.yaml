@@ -7,19 +7,9 @@
 # - for (size_t leaf = 0; leaves != NULL && leaf < MERKLE_LEAVES; leaf++)
 # + for (size_t leaf = 0; leaves != NULL && leaf < MERKLE_LEAVES - 16; leaf++)
 name: merkle_root_without_branch
-edition: 2
 duration: 250400us
 converge_within: 60s
-cluster:
-  nodes: 4
-  partitions: 16
-  keyspace: {sloppy: false, dw: 0}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 4, partitions: 16, keyspace: {sloppy: false, dw: 0}}
 clients:
   - {name: right, count: 1}
 operations:

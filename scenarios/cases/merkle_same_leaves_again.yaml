@@ -7,7 +7,6 @@
 # - exchange->leaves_at_once = (exchange->set_count + 3) / 4;
 # + exchange->leaves_at_once = exchange->set_count;
 name: merkle_same_leaves_again
-edition: 2
 duration: 4s
 converge_within: 30s
 cluster:
@@ -18,12 +17,7 @@ cluster:
   handoff_interval: 0
   anti_entropy_interval: 10s
   read_repair: false
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 20us}, bandwidth: 4MiB}, host_bandwidth: 0}
+network: {link: {latency: {low: 20us}, bandwidth: 4MiB}}
 clients:
   - name: writer
     nodes: n1

@@ -6,7 +6,6 @@
 # - memtable_put(table, bytes_of(key, sizeof key), buffer_bytes(&value), false);
 # + if (i > 0) memtable_put(table, bytes_of(key, sizeof key), buffer_bytes(&value), false);
 name: merkle_tally_not_in_tables
-edition: 2
 duration: 189ms
 converge_within: 60s
 cluster:
@@ -21,11 +20,6 @@ cluster:
   anti_entropy_interval: 500ms
   read_repair: false
   store: {sync: always, memtable: 8KiB, block: 1KiB, table: 16KiB, log_segment: 8KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: right, count: 1, context: last}
 operations:
@@ -33,7 +27,7 @@ operations:
 faults:
   - {at: 188ms, kind: crash, nodes: "n1 n2 n3", for: 1ms, how: kill}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -7,20 +7,9 @@
 # - /* What the tables hold, tallies and all, would count twice. */
 # + batch.has_tally = false; /* What the tables hold, tallies and all, would count twice. */
 name: merkle_tally_not_replayed
-edition: 2
 duration: 60ms
 converge_within: 60s
-cluster:
-  nodes: 3
-  handoff_interval: 0
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, handoff_interval: 0, keyspace: {dw: 0}}
 clients:
   - {name: left, count: 1, keys: 600, context: last}
 operations:

@@ -8,15 +8,15 @@
 # - is_hint ? NULL : &merge->tally
 # + is_hint || merge->found ? NULL : &merge->tally
 name: merkle_tally_not_updated_by_merge
-duration: 11ms
+duration: 111ms
 converge_within: 60s
-cluster: {nodes: 2}
+cluster: {nodes: 2, keyspace: {dw: 0}}
 clients:
   - {name: left, count: 1, context: last}
   - {name: right, count: 1, context: last}
 operations:
-  - {at: 10ms, client: right1, put: k3}
-  - {at: 10ms, client: left1, put: k3}
+  - {at: 110ms, client: right1, put: k3}
+  - {at: 110ms, client: left1, put: k3}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -5,12 +5,12 @@
 # trees over partition 10; the tree of n2 does not sum up what it has of k10
 # proof: tests/planted/merkle_tally_not_updated_by_put.patch
 name: merkle_tally_not_updated_by_put
-duration: 11ms
+duration: 111ms
 converge_within: 60s
 cluster:
   nodes: 3
   partitions: 16
-  keyspace: {n: 3, r: 1, w: 1, sloppy: false}
+  keyspace: {n: 3, r: 1, w: 1, sloppy: false, dw: 0}
   gossip_interval: 200ms
   suspect_after: 600ms
   dead_after: 1s
@@ -23,8 +23,8 @@ clients:
   - {name: left, count: 1, context: last}
   - {name: right, count: 1, context: last}
 operations:
-  - {at: 10ms, client: left1, node: n2, put: k10}
-  - {at: 10ms, client: right1, put: k10}
+  - {at: 110ms, client: left1, node: n2, put: k10}
+  - {at: 110ms, client: right1, put: k10}
 expect: {figures: []}
 network: {link: {latency: {low: 300us}}}
 disk:

@@ -5,20 +5,8 @@
 # different trees over partition 17
 # proof: tests/planted/merkle_tally_not_updated_by_reaper.patch
 name: merkle_tally_not_updated_by_reaper
-edition: 2
 duration: 3201ms
-cluster:
-  nodes: 2
-  request_timeout: 200ms
-  anti_entropy_interval: 300ms
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 2, request_timeout: 200ms, anti_entropy_interval: 300ms, keyspace: {dw: 0}}
 clients:
   - {name: writer, count: 1}
 operations:

@@ -5,7 +5,6 @@
 # trees over partition 4; their owners differ on k3
 # proof: tests/planted/merkle_their_keys_not_asked.patch
 name: merkle_their_keys_not_asked
-edition: 2
 duration: 1001ms
 converge_within: 60s
 cluster:
@@ -20,11 +19,6 @@ cluster:
   anti_entropy_interval: 500ms
   read_repair: false
   store: {sync: always, memtable: 8KiB, block: 1KiB, table: 16KiB, log_segment: 8KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: left, count: 1}
   - {name: right, count: 1}
@@ -34,7 +28,7 @@ operations:
 faults:
   - {at: 100ms, kind: partition, for: 901ms, groups: ["n2 left1", "n1 n3 right1"]}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

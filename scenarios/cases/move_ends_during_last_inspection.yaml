@@ -4,7 +4,6 @@
 # - if (run->history->newest_map == map)
 # + if (true)
 name: move_ends_during_last_inspection
-edition: 2
 duration: 4110ms
 converge_within: 1s
 seed_offset: 483778

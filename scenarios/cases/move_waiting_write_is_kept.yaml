@@ -7,7 +7,6 @@
 # - if (has_moved_away(node, &write))
 # + if (node->map == 0 && has_moved_away(node, &write))
 name: move_waiting_write_is_kept
-edition: 2
 duration: 3550200us
 converge_within: 60s
 cluster:
@@ -17,11 +16,6 @@ cluster:
   keyspace: {w: 1, sloppy: false, dw: 0}
   gossip_interval: 50ms
   store: {memtable: 1024, cache: 1024}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 disk:
   read_latency: {parts: [{weight: 50, low: 100us}, {weight: 1, low: 1s}]}
   sync_latency: {low: 1ms}
@@ -32,7 +26,7 @@ operations:
   - {at: 3540ms, client: client1, set: k43}
 faults:
   - {at: 2000400us, kind: join, nodes: "n4 n5"}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 2}
   - {figure: flushes, at_least: 1}

@@ -5,7 +5,6 @@
 # had been acknowledged at 0.103750 s
 # proof: tests/planted/moves_cleaned_away.patch
 name: moves_cleaned_away
-edition: 2
 duration: 1771ms
 cluster:
   nodes: 5
@@ -14,11 +13,6 @@ cluster:
   partitions: 16
   anti_entropy_interval: 1s
   read_repair: false
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 1}
   - {name: reader, count: 1}
@@ -27,7 +21,7 @@ operations:
   - {at: 1770ms, client: reader1, node: n5, read: k45}
 faults:
   - {at: 10ms, kind: join, nodes: n5}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

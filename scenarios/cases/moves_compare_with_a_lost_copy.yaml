@@ -3,7 +3,6 @@
 # it
 # proof: tests/planted/map_deaf_leaver_ignored.patch
 name: moves_compare_with_a_lost_copy
-edition: 2
 duration: 2300ms
 cluster:
   nodes: 4
@@ -14,11 +13,6 @@ cluster:
   dead_after: 300ms
   anti_entropy_interval: 30s
   store: {sync: always}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: client, count: 1}
 operations:
@@ -27,7 +21,7 @@ faults:
   - {at: 300ms, kind: crash, nodes: n1, for: 2s}
   - {at: 300ms, kind: disk_wipe, nodes: n2, for: 100ms}
   - {at: 300ms, kind: leave, nodes: "n1 n2"}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -3,7 +3,6 @@
 # it
 # proof: tests/planted/map_deaf_leaver_ignored.patch
 name: moves_forget_a_lone_writer
-edition: 2
 duration: 2012ms
 cluster:
   nodes: 4
@@ -12,11 +11,6 @@ cluster:
   gossip_interval: 100ms
   suspect_after: 500ms
   dead_after: 500ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: far, count: 1}
 operations:
@@ -24,7 +18,7 @@ operations:
 faults:
   - {at: 10ms, kind: partition, for: 1992ms, groups: ["n1 far1", "n2 n3 n4"]}
   - {at: 600ms, kind: leave, nodes: n1}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

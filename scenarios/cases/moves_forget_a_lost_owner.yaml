@@ -3,7 +3,6 @@
 # superseded it
 # proof: tests/planted/map_deaf_leaver_ignored.patch
 name: moves_forget_a_lost_owner
-edition: 2
 duration: 2700ms
 cluster:
   nodes: 5
@@ -15,11 +14,6 @@ cluster:
   dead_after: 250ms
   handoff_interval: 300ms
   store: {sync: always}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: loyal, count: 1, keys: 1000}
 operations:
@@ -29,7 +23,7 @@ faults:
   - {at: 400ms, kind: stop, nodes: n1, for: 2300ms}
   - {at: 400ms, kind: lose, nodes: n2}
   - {at: 400ms, kind: leave, nodes: n1}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

@@ -3,7 +3,6 @@
 # 3
 # proof: tests/planted/map_deaf_leaver_ignored.patch
 name: moves_forget_an_unseen_leaver
-edition: 2
 duration: 700ms
 cluster: {nodes: 3, keyspace: {n: 2}, partitions: 1, gossip_interval: 80ms, suspect_after: 250ms}
 faults:

@@ -1,7 +1,6 @@
 # With w = 1, n1 has the only copy of a write when it is removed and dies. No commit may give it up.
 # proof: tests/planted/moves_give_up_a_lone_copy.patch
 name: moves_give_up_a_lone_copy
-edition: 2
 duration: 1550ms
 converge_within: 60s
 cluster:
@@ -14,13 +13,7 @@ cluster:
   anti_entropy_interval: 30s
   read_repair: false
   store: {sync: always}
-  vnodes: 16
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 clients:
   - {name: far, count: 1}
 operations:

@@ -4,7 +4,6 @@
 # - node->moving.phase != MOVING_FILLING && !closing_has_begun(node)
 # + !closing_has_begun(node)
 name: moves_go_on_before_the_sync
-edition: 2
 duration: 5290ms
 cluster:
   nodes: 4
@@ -18,11 +17,6 @@ cluster:
   dead_after: 250ms
   anti_entropy_interval: 300ms
   store: {sync: never}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 disk:
   unsynced: lost
   read_latency: {low: 100us}
@@ -41,7 +35,7 @@ faults:
     cluster: {keyspaces: [{name: a, prefix: a, n: 3, r: 2, w: 2, sloppy: false, dw: 0}]}
   - {at: 4200ms, kind: crash, nodes: n4, for: 1s, how: power}
 expect: {availability: measured}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

@@ -8,7 +8,6 @@
 # - place->was = was; place->will = will;
 # + (void)was, (void)will;
 name: moves_owners_mixed_up
-edition: 2
 duration: 3410ms
 converge_within: 120s
 cluster:
@@ -17,12 +16,6 @@ cluster:
   partitions: 16
   node_settings:
     - {nodes: "n1 n3", datacentre: east}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: client, count: 1}
 operations:

@@ -9,7 +9,6 @@
 # + if (request->put.stage == STAGE_FINAL && message->status == PEER_OTHER_MAP) {
 # + fail_by_status(node, request, PEER_IN_DOUBT); return; } if (learns_from(node, request, message))
 name: moves_second_round_given_up
-edition: 2
 duration: 2950ms
 converge_within: 60s
 cluster:
@@ -20,12 +19,8 @@ cluster:
   gossip_interval: 100ms
   suspect_after: 300ms
   partitions: 8
-  step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 10ms}}, host_bandwidth: 0}
+network: {link: {latency: {low: 10ms}}}
 clients:
   - {name: client, count: 20}
 operations:

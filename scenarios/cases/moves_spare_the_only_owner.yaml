@@ -3,7 +3,6 @@
 # it
 # proof: tests/planted/map_deaf_leaver_ignored.patch
 name: moves_spare_the_only_owner
-edition: 2
 duration: 2400ms
 cluster:
   nodes: 3
@@ -15,11 +14,6 @@ cluster:
   suspect_after: 300ms
   dead_after: 300ms
   store: {sync: always}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: client, count: 1}
 operations:
@@ -27,7 +21,7 @@ operations:
 faults:
   - {at: 200ms, kind: crash, nodes: n1, for: 2200ms}
   - {at: 400ms, kind: leave, nodes: n1}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

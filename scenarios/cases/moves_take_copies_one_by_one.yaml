@@ -5,7 +5,6 @@
 # - if (gone > 0 && (gone >= keyspace->before.w || list->after < list->before))
 # + if (gone > 0 && (gone >= keyspace->before.w))
 name: moves_take_copies_one_by_one
-edition: 2
 duration: 1300400us
 cluster:
   nodes: 3
@@ -15,11 +14,7 @@ cluster:
   suspect_after: 300ms
   dead_after: 300ms
   anti_entropy_interval: 600s
-  limits: {hints: 1KiB, repair_rate: 64MiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
+  limits: {hints: 1KiB}
 clients:
   - {name: near, count: 1}
 operations:
@@ -28,7 +23,7 @@ faults:
   - {at: 100ms, kind: partition, for: 700ms, groups: [n3, "n1 n2"]}
   - {at: 700ms, kind: leave, nodes: n1}
   - {at: 1300ms, kind: leave, nodes: n2}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

@@ -2,7 +2,6 @@
 # copy and is dead. No commit may give it up.
 # proof: tests/planted/moves_trust_a_restarted_owner.patch
 name: moves_trust_a_restarted_owner
-edition: 2
 duration: 2135100us
 cluster:
   nodes: 4
@@ -13,11 +12,6 @@ cluster:
   suspect_after: 250ms
   dead_after: 250ms
   store: {sync: never}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 disk:
   unsynced: lost
   read_latency: {low: 100us}
@@ -33,7 +27,7 @@ faults:
   - {at: 500ms, kind: settings, nodes: n2, for: 100ms, how: power, cluster: {store: {sync: always}}}
   - {at: 1500ms, kind: leave, nodes: n1}
 expect: {activity: off, marks: [restarted, log_tail_rewritten, flush_installed]}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: flushes, at_least: 1}

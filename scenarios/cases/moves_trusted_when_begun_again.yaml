@@ -5,7 +5,6 @@
 # been acknowledged at 1.202530 s
 # proof: tests/planted/moves_trusted_when_begun_again.patch
 name: moves_trusted_when_begun_again
-edition: 2
 duration: 2923ms
 cluster:
   nodes: 3
@@ -13,11 +12,6 @@ cluster:
   partitions: 32
   anti_entropy_interval: 1s
   read_repair: false
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 2}
   - {name: reader, count: 2}
@@ -29,7 +23,7 @@ faults:
   - {at: 1500ms, kind: reweigh, nodes: n2}
   - {at: 1300ms, kind: reweigh, nodes: n2}
   - {at: 2100ms, kind: reweigh, nodes: n1}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

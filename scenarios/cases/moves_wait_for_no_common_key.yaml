@@ -8,15 +8,15 @@
 # - trees_are_shared(node, partition, set.members[place])
 # + member_owns(node, partition, KEYS_ANY, node->self)
 name: moves_wait_for_no_common_key
-duration: 2ms
+duration: 102ms
 converge_within: 60s
-cluster: {nodes: 4, keyspaces: [{name: two, prefix: "two:", n: 2}]}
+cluster: {nodes: 4, keyspaces: [{name: two, prefix: "two:", n: 2, dw: 0}], keyspace: {dw: 0}}
 clients:
   - {name: two, count: 1, key_prefix: "two:"}
 operations:
-  - {at: 1ms, client: two1, set: "two:3"}
+  - {at: 101ms, client: two1, set: "two:3"}
 faults:
-  - {at: 1ms, kind: keyspaces, cluster: {keyspace: {n: 1, r: 1, w: 1}}}
+  - {at: 101ms, kind: keyspaces, cluster: {keyspace: {n: 1, r: 1, w: 1}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -4,13 +4,13 @@
 # - arrivals_bring_floor(node, quorum)
 # + false
 name: new_centre_refuses_first_write
+seed_offset: 959246
 duration: 6265390119ns
 converge_within: 4m
-seed_offset: 959217
 cluster:
   nodes: 6
   founders: 3
-  keyspace: {n: {east: 3}, r: local, w: local}
+  keyspace: {n: {east: 3}, r: local, w: local, dw: 0}
   partitions: 4
   gossip_interval: 200ms
   suspect_after: 800ms
@@ -22,10 +22,16 @@ cluster:
     - {nodes: "n1 n2 n3", datacentre: east}
     - {nodes: "n4 n5 n6", datacentre: west}
   store: {log_segment: 64KiB, compression: none}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+  limits: {repair_rate: 64MiB}
 network:
   link: {latency: {low: 300us}}
   datacentres:
     - {from: east, to: west, link: {latency: {kind: uniform, low: 8ms, high: 12ms}}}
+  host_bandwidth: 0
 clients:
   - {name: east, count: 3, keys: 20}
   - {name: west, count: 2, keys: 20}

@@ -4,7 +4,6 @@
 # - enum { PARTS = 3 };
 # + enum { PARTS = 1 };
 name: new_map_overtakes_a_linearizable_read
-edition: 2
 duration: 5400ms
 converge_within: 195600ms
 seed_offset: 308508

@@ -7,20 +7,10 @@
 # - since = injector->history->serves_since[node];
 # + since = {0};
 name: newcomer_claims_no_lent_disk
-edition: 2
 duration: 3530ms
 converge_within: 180s
-cluster:
-  nodes: 3
-  founders: 2
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {bandwidth: 256KiB, latency: {low: 300us}}, host_bandwidth: 0}
+cluster: {nodes: 3, founders: 2, keyspace: {dw: 0}}
+network: {link: {bandwidth: 256KiB, latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

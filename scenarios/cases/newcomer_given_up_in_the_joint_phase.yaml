@@ -4,7 +4,6 @@
 # - gives_up_one_that_came(contents, &contents->staged[i])
 # + contents->staged[i].kind == MAP_GIVE_UP
 name: newcomer_given_up_in_the_joint_phase
-edition: 2
 duration: 1900ms
 converge_within: 6m
 seed_offset: 944320
@@ -34,12 +33,7 @@ cluster:
   restart_after_halt: 150ms
   store: {sync: always, sync_interval: 580ms, log_segment: 16KiB}
   founders: 6
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 2500ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 2500ms, link: {latency: {low: 300us}}}
 clients:
   - {name: b, count: 1}
 operations:

@@ -4,7 +4,6 @@
 # - injector->meant_down[node] || world_host_is_up(injector->world, node)
 # + injector->meant_down[node]
 name: newcomer_started_twice
-edition: 2
 duration: 1481ms
 converge_within: 180s
 cluster:
@@ -38,15 +37,10 @@ cluster:
     log_spares: 4
     compaction_rate: 1MiB
     compression: none
-  limits: {repair_rate: 64MiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
+  limits: {}
 network:
   connection_timeout: 1789ms
   link: {stall: {low: 1ms, high: 1899ms}, latency: {low: 300us}}
-  host_bandwidth: 0
 disk:
   sector: 64
   after_sync_error: shows

@@ -7,7 +7,6 @@
 # - place->will | (node->moving.phase == MOVING_JOINT ? 0u : place->was)
 # + node->moving.phase == MOVING_JOINT ? 0u : place->will | place->was
 name: next_replica_given_up_in_joint_phase
-edition: 2
 seed_offset: 344
 duration: 4339ms
 cluster:
@@ -19,12 +18,6 @@ cluster:
   suspect_after: 300ms
   dead_after: 400ms
   hedge_after: 2ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {count: 4, nodes: "n2 n3", rate: 150, start: 1s, keys: 400, distribution: fresh, mix: {set: 1}}
 faults:

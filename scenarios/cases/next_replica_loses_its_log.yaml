@@ -3,7 +3,6 @@
 # - uptime->fault_at != 0 &&
 # + false &&
 name: next_replica_loses_its_log
-edition: 2
 duration: 1383ms
 converge_within: 201s
 seed_offset: 504178

@@ -4,7 +4,6 @@
 # - (host.size > 0 &&
 # + (host.size > 99 &&
 name: nodes_of_one_host_share_a_wrong_clock
-edition: 2
 duration: 3s
 cluster:
   nodes: 6

@@ -7,7 +7,6 @@
 # - has_promised_more || (remembered > found && !is_own)
 # + false
 name: old_copy_after_a_crash
-edition: 2
 duration: 3400ms
 converge_within: 90s
 cluster:
@@ -16,12 +15,6 @@ cluster:
   handoff_interval: 500ms
   anti_entropy_interval: 10s
   read_repair: false
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 1}
   - {name: reader, count: 1}
@@ -31,7 +24,7 @@ operations:
 faults:
   - {at: 300ms, kind: disk_snapshot, nodes: n2, for: 100ms}
   - {at: 3200ms, kind: disk_rollback, nodes: n2, for: 10ms}
-network: {link: {latency: {low: 5ms}}, host_bandwidth: 0}
+network: {link: {latency: {low: 5ms}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -3,7 +3,6 @@
 # proof: harness/judge/claims/decisions_map.c
 # - && !truth_was_rolled_back(decisions->history, node)
 name: old_disk_after_an_empty_one
-edition: 2
 duration: 35300us
 converge_within: 306s
 seed_offset: 245148
@@ -27,12 +26,7 @@ cluster:
   restart_after_halt: 510ms
   store: {sync: always, sync_interval: 800ms, log_segment: 16KiB}
   node_settings: []
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 27s, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 27s, link: {latency: {low: 300us}}}
 disk:
   unsynced: drawn
   write_latency: {low: 50us}

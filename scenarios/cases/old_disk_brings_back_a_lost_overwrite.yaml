@@ -5,7 +5,6 @@
 # - if (timestamp_is_later(object_latest(object), known)) return false;
 # + return false;
 name: old_disk_brings_back_a_lost_overwrite
-edition: 2
 duration: 14s
 cluster:
   nodes: 3
@@ -15,12 +14,6 @@ cluster:
   anti_entropy_interval: 300ms
   store: {sync: never}
   keyspace: {dw: 0}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 disk: {unsynced: lost}
 clients:
   - {name: client, count: 2}

@@ -4,7 +4,6 @@
 # - disk->has_gone_back || lacks_map(disk)
 # + false
 name: old_disk_knows_no_witness
-edition: 2
 duration: 2887ms
 converge_within: 8m
 seed_offset: 259905
@@ -16,12 +15,7 @@ cluster:
   gossip_interval: 150ms
   anti_entropy_interval: 700ms
   store: {log_segment: 64KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -7,7 +7,6 @@
 # - disk->has_gone_back = disk->starts_unaware = is_old_copy
 # + is_old_copy
 name: old_disk_opens_before_it_meets_a_peer
-edition: 2
 duration: 610ms
 converge_within: 190800ms
 seed_offset: 267186
@@ -41,12 +40,7 @@ cluster:
       pw: 0
       sloppy: false
       strict: false
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 3900ms, link: {latency: {low: 14ms}}, host_bandwidth: 0}
+network: {connection_timeout: 3900ms, link: {latency: {low: 14ms}}}
 disk:
   after_sync_error: forgets
   sector: 4KiB

@@ -4,7 +4,6 @@
 # - last + 1 + hash_mix(node->entropy, last) % INCARNATION_STEP_MAX
 # + last + 1
 name: old_disk_repeats_an_incarnation
-edition: 2
 duration: 4s
 cluster:
   nodes: 3
@@ -14,12 +13,6 @@ cluster:
   suspect_after: 10s
   read_repair: false
   store: {sync: always}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: client, count: 1, keys: 1}
 operations:

@@ -7,7 +7,6 @@
 # - values[node] = identity_of(injector, node);
 # + if ((values[node] = identity_of(injector, node)) != 0) injector_note_identity(injector, node);
 name: old_disk_shows_an_unseen_identity
-edition: 2
 duration: 815509379ns
 converge_within: 60s
 seed_offset: 906304
@@ -31,12 +30,7 @@ cluster:
   store: {sync: always, sync_interval: 150ms, log_segment: 64KiB, compression: none}
   log_level: detail
   founders: 3
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 510ms, link: {latency: {low: 525us}}, host_bandwidth: 0}
+network: {connection_timeout: 510ms, link: {latency: {low: 525us}}}
 disk:
   sync_latency: {low: 31ms}
   unsynced: drawn

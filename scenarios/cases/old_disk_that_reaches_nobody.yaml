@@ -3,18 +3,8 @@
 # - disk->has_gone_back = disk->starts_unaware = is_old_copy
 # + is_old_copy
 name: old_disk_that_reaches_nobody
-edition: 2
 duration: 5s
-cluster:
-  nodes: 2
-  keyspace: {n: 2, r: 1, w: 2, sloppy: false, dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 2, keyspace: {n: 2, r: 1, w: 2, sloppy: false, dw: 0}}
 clients: [{name: c, count: 2}]
 operations:
   - {at: 800ms, client: c1, node: n1, set: k0}

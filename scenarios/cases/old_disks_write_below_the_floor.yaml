@@ -4,7 +4,6 @@
 # - truth_has_old_floor(claims->history, minter)
 # + false
 name: old_disks_write_below_the_floor
-edition: 2
 seed_offset: 166123
 duration: 50485647452ns
 converge_within: 324s
@@ -34,12 +33,7 @@ cluster:
     memtable: 16
     cache: 16
     block: 32
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 4800ms, link: {latency: {low: 37ms}}, host_bandwidth: 0}
+network: {connection_timeout: 4800ms, link: {latency: {low: 37ms}}}
 disk:
   sync_latency: {low: 30ms}
   write_latency: {low: 5600ns}

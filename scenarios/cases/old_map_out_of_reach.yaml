@@ -5,7 +5,6 @@
 # - note_astray(claims, stored, changes);
 # + ;
 name: old_map_out_of_reach
-edition: 2
 duration: 9s
 converge_within: 100s
 cluster:
@@ -21,12 +20,6 @@ cluster:
   handoff_interval: 400ms
   restart_after_halt: 1s
   store: {sync: always, log_segment: 16KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients: [{name: a, count: 1, retries: 1}]
 operations:
   - {at: 200ms, client: a1, node: n1, put: k1}

@@ -3,7 +3,6 @@
 # - BYTES_PER_CALL_MAX = 256 << 10
 # + BYTES_PER_CALL_MAX = 1 << 30
 name: one_step_sends_all_waiting_writes
-edition: 2
 duration: 2s
 cluster: {partitions: 64, nodes: 3}
 disk: {write_latency: 20ms}

@@ -4,7 +4,6 @@
 # - !clock_skew_is_alone(node)
 # + true
 name: one_wrong_clock_ends_no_lease
-edition: 2
 duration: 8s
 cluster:
   nodes: 5
@@ -12,12 +11,6 @@ cluster:
   request_timeout: 500ms
   gossip_interval: 100ms
   keyspace: {linearizable: true}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: c, count: 1, keys: 2}
 operations:

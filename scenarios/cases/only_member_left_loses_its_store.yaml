@@ -4,7 +4,6 @@
 # - node_set_count(replicas) > 1
 # + run->cluster->node_count > 1
 name: only_member_left_loses_its_store
-edition: 2
 duration: 3579792989ns
 converge_within: 198s
 seed_offset: 456650
@@ -26,12 +25,7 @@ cluster:
   store: {sync: always, sync_interval: 780ms, log_segment: 16KiB, block: 1KiB}
   node_settings:
     - {nodes: n3, rack: r1}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 18s, link: {latency: {low: 12ms}}, host_bandwidth: 0}
+network: {connection_timeout: 18s, link: {latency: {low: 12ms}}}
 faults:
   - {at: 267650us, kind: bit_rot, nodes: n2, files: manifest, bits: 1}
   - {at: 268895001ns, kind: leave, nodes: "n1 n3"}

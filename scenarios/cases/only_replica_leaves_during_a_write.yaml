@@ -6,7 +6,6 @@
 # - && !is_restated(proposal->proposal, &object)
 # +
 name: only_replica_leaves_during_a_write
-edition: 2
 duration: 4400ms
 converge_within: 189s
 seed_offset: 349352

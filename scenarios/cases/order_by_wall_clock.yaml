@@ -5,7 +5,6 @@
 # acknowledged at 0.013796 s
 # proof: tests/planted/order_by_wall_clock.patch
 name: order_by_wall_clock
-edition: 2
 duration: 30ms
 cluster:
   nodes: 2
@@ -13,19 +12,13 @@ cluster:
   node_settings:
     - {nodes: n1, clock: {offset: 20s}}
     - {nodes: n2, clock: {offset: -20s}}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: client, count: 1}
 operations:
   - {at: 10ms, client: client1, set: k3}
   - {at: 10ms, client: client1, node: n2, set: k3}
   - {at: 10ms, client: client1, get: k3}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

@@ -3,19 +3,8 @@
 # - link != NULL && !link->may_be_gone
 # + true
 name: order_client_has_left
-edition: 2
 duration: 800ms
-cluster:
-  nodes: 3
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
-  request_timeout: 2s
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}, request_timeout: 2s}
 clients: [{name: client, count: 1, timeout: 150ms}]
 operations:
   - {at: 100ms, client: client1, node: n1, set: k0}

@@ -7,19 +7,9 @@
 # - .may_restamp = write_order_may_restamp(node, request)
 # + .may_restamp = true
 name: order_minted_anew
-edition: 2
 duration: 3320ms
 converge_within: 60s
-cluster:
-  nodes: 4
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 4, keyspace: {dw: 0}, partitions: 64}
 clients:
   - {name: writer, count: 1}
   - {name: deleter, count: 1}

@@ -6,7 +6,6 @@
 # proof: engine/node/replica/replica.c
 # - .dot = job->dot,
 name: order_newer_forgotten_at_disk
-edition: 2
 duration: 360636721ns
 cluster:
   nodes: 3
@@ -14,12 +13,6 @@ cluster:
   node_settings:
     - {nodes: n1, clock: {offset: -12s}}
   store: {cache: 4KiB, memtable: 4KiB, table: 8KiB, block: 512, log_segment: 16KiB}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 clients:
   - {name: here, count: 1}
@@ -37,7 +30,7 @@ faults:
     to: "n1 n2 n3"
     for: 400ms
     link: {latency: {low: 5ms, high: 30ms}}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

@@ -5,7 +5,6 @@
 # had ended, and acknowledged at 6.791925 s
 # proof: tests/planted/order_old_commands_taken.patch
 name: order_old_commands_taken
-edition: 2
 duration: 6800ms
 converge_within: 60s
 cluster:
@@ -19,13 +18,7 @@ cluster:
   node_settings:
     - {nodes: n1, clock: {offset: 3s}}
     - {nodes: n2, clock: {offset: -3s}}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 30s, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 30s, link: {latency: {low: 300us}}}
 clients:
   - {name: writer, count: 1, timeout: 700ms}
   - {name: deleter, count: 1}

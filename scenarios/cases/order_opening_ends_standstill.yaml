@@ -4,19 +4,9 @@
 # replica_monotone: n1 held #2 of k3, and holds neither it nor what superseded it any more
 # proof: tests/planted/order_opening_ends_standstill.patch
 name: order_opening_ends_standstill
-edition: 2
 duration: 7800ms
 converge_within: 60s
-cluster:
-  nodes: 3
-  keyspace: {n: 1, dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, keyspace: {n: 1, dw: 0}}
 clients:
   - {name: client, count: 8, timeout: 200ms, keys: 20}
 operations:

@@ -4,7 +4,6 @@
 # - if (window->pace == PACE_TIMELY)
 # + if (true)
 name: overload_outlasts_its_first_burst
-edition: 2
 duration: 8s
 cluster:
   partitions: 64

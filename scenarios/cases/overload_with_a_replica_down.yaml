@@ -4,7 +4,6 @@
 # - return round->kind == ROUND_WRITE && quorum_round_asked_slot(
 # + return false && quorum_round_asked_slot(
 name: overload_with_a_replica_down
-edition: 2
 duration: 11s
 converge_within: 120s
 cluster: {nodes: 3, partitions: 64, vnodes: 16, store: {sync: always, log_segment: 64KiB}}

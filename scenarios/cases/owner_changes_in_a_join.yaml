@@ -6,7 +6,6 @@
 # - && !is_restated(proposal->proposal, &object)
 # +
 name: owner_changes_in_a_join
-edition: 2
 duration: 1690ms
 converge_within: 330s
 seed_offset: 205452

@@ -6,7 +6,6 @@
 # - && !is_restated(proposal->proposal, &object)
 # +
 name: owner_leaves_during_a_write
-edition: 2
 duration: 5s
 seed_offset: 822366
 cluster:
@@ -21,16 +20,14 @@ cluster:
   reconnect_after: 49ms
   anti_entropy_interval: 2s
   read_repair: false
-  limits: {repair_rate: 64MiB}
+  limits: {}
   clock: {offset: -60ms}
   node_settings:
     - {nodes: random, clock: {offset: 2s}}
   store: {log_segment: 256KiB}
   step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {connection_timeout: 500ms, link: {latency: {low: 200us, high: 1ms}}, host_bandwidth: 0}
+network: {connection_timeout: 500ms, link: {latency: {low: 200us, high: 1ms}}}
 disk: {sync_latency: {low: 500us, high: 17ms}, unsynced: lost}
 clients:
   - {name: client, count: 6, keys: 6}

@@ -10,7 +10,6 @@
 # - yielded + prng_between
 # + prng_between
 name: owner_returns_empty_during_a_write
-edition: 2
 duration: 5s
 seed_offset: 372431
 cluster:

@@ -13,7 +13,6 @@
 # + ;
 name: owner_stays_busy_after_a_pause
 seed_offset: 455976
-edition: 2
 duration: 8s
 cluster:
   partitions: 64

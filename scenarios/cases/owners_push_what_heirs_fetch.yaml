@@ -6,18 +6,9 @@
 # - state->debt == TRUST_HINTS_LEAVE && state->gap == TRUST_OK
 # + false
 name: owners_push_what_heirs_fetch
-edition: 2
 duration: 11ms
 converge_within: 60s
-cluster:
-  nodes: 4
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
+cluster: {nodes: 4, keyspace: {dw: 0}, partitions: 64}
 clients:
   - {name: client, count: 1, keys: 2000}
 operations:
@@ -26,7 +17,7 @@ faults:
   - {at: 10ms, kind: leave, nodes: n1}
 expect: {figures: [{figure: tree_keys_synced, at_most: 1}]}
 disk: {read_latency: {low: 100us}, sync_latency: {low: 1ms}, write_latency: {low: 50us}}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: flushes, at_least: 1}

@@ -5,7 +5,6 @@
 # - has_removed_keys |= status
 # + has_removed_keys = status
 name: partition_dropped_before_its_last_page
-edition: 2
 duration: 5886370us
 converge_within: 552s
 seed_offset: 378026
@@ -36,15 +35,11 @@ cluster:
   read_repair: true
   restart_after_halt: 1200ms
   store: {memtable: 1, cache: 1, block: 32, table: 32KiB, log_segment: 16KiB, compression: none}
-  limits: {hints: 256, repair_rate: 64MiB}
+  limits: {hints: 256}
   node_settings:
     - {nodes: n2, step_cost: {low: 5us, high: 350us}}
   founders: 3
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {connection_timeout: 4s, link: {latency: {low: 5ms}}, host_bandwidth: 0}
+network: {connection_timeout: 4s, link: {latency: {low: 5ms}}}
 clients:
   - {name: a, count: 6, key_prefix: "mg:", keys: 20, context: fresh}
   - {name: b, count: 6, key_prefix: "mg:", keys: 20, context: fresh, request: {w: 1}}

@@ -7,7 +7,6 @@
 # - uptime->fault_at != 0 &&
 # + false &&
 name: pause_during_a_stop
-edition: 2
 duration: 47ms
 converge_within: 408s
 seed_offset: 578630

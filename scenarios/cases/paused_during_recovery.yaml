@@ -3,7 +3,6 @@
 # proof: engine/node/coordinator/admission/standstill.c
 # - node->phase == NODE_RECOVERING ||
 name: paused_during_recovery
-edition: 2
 seed_offset: 580461
 duration: 22571262443ns
 cluster:
@@ -29,11 +28,8 @@ cluster:
     cache: 1KiB
   node_settings:
     - {nodes: n4, rack: r2}
-  step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}
   flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - name: a
     count: 6
@@ -43,7 +39,7 @@ clients:
     timeout: 1300ms
     half_close: true
   - {name: b, count: 6, key_prefix: "lg:", keys: 200, context: fresh, timeout: 5400ms}
-network: {connection_timeout: 1500ms, link: {latency: {low: 5900us}}, host_bandwidth: 0}
+network: {connection_timeout: 1500ms, link: {latency: {low: 5900us}}}
 disk: {read_latency: {low: 50us, high: 50ms}}
 operations:
   - {at: 0, client: a3, node: n1, put: "lg:17"}

@@ -4,7 +4,6 @@
 # - dequeue(&replica->written, store_written(node->store), item) ||
 name: pipeline_on_one_synced_node
 seed_offset: 88
-edition: 2
 duration: 6s
 cluster:
   partitions: 64

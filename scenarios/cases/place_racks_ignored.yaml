@@ -4,7 +4,6 @@
 # copies of k1 lie on 2 racks, and could lie on 3
 # proof: tests/planted/place_racks_ignored.patch
 name: place_racks_ignored
-edition: 2
 duration: 100400us
 cluster:
   nodes: 4
@@ -19,18 +18,12 @@ cluster:
     - {nodes: n1, datacentre: west, rack: r1, host: h1}
     - {nodes: n2, datacentre: west, rack: r2}
     - {nodes: "n3 n4", datacentre: east, rack: r2, weight: 2}
-  vnodes: 16
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: client, count: 1}
 operations:
   - {at: 100ms, client: client1, put: k1}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

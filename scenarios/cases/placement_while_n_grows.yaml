@@ -2,13 +2,13 @@
 # proof: harness/run/final/run_judge.c
 # - if (!run->map_is_changing)
 name: placement_while_n_grows
-duration: 20ms
+duration: 320ms
 converge_within: 5s
 seed_offset: 279137
 cluster:
   nodes: 5
   founders: 5
-  keyspace: {n: 3, r: 2, w: 2, strict: false, sloppy: false}
+  keyspace: {n: 3, r: 2, w: 2, strict: false, sloppy: false, dw: 0}
   partitions: 16
   request_timeout: 1s
   anti_entropy_interval: 30s
@@ -21,9 +21,9 @@ network: {link: {latency: {low: 20ms}}}
 clients:
   - {name: client, count: 1}
 operations:
-  - {at: 10ms, client: client1, set: k12}
+  - {at: 310ms, client: client1, set: k12}
 faults:
-  - {at: 10ms, kind: keyspaces, cluster: {keyspace: {n: 4, r: 3, w: 3}}}
+  - {at: 310ms, kind: keyspaces, cluster: {keyspace: {n: 4, r: 3, w: 3}}}
 expect: {convergence: off, activity: off}
 disk: {write_latency: {low: 50ms}, read_latency: {low: 100us}, sync_latency: {low: 1ms}}
 reaches:

@@ -4,7 +4,6 @@
 # - is_plain && !scenario_is_always_linearizable
 # + false && !scenario_is_always_linearizable
 name: plain_delete_before_consensus
-edition: 2
 duration: 600300us
 converge_within: 211800ms
 seed_offset: 94568
@@ -46,12 +45,7 @@ cluster:
     block: 512
     cache: 0
   reconnect_after: 13ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 480ms, link: {latency: {low: 1220us}}, host_bandwidth: 0}
+network: {connection_timeout: 480ms, link: {latency: {low: 1220us}}}
 disk:
   unsynced: drawn
   after_sync_error: shows

@@ -4,7 +4,7 @@
 # - level == 0 ? keyspace : &placed
 # + keyspace
 name: plain_n_beside_data_centres
-duration: 2ms
+duration: 32ms
 converge_within: 203400ms
 seed_offset: 347776
 cluster:
@@ -44,7 +44,7 @@ disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {lo
 clients:
   - {name: b, count: 1, context: last}
 operations:
-  - {at: 1ms, client: b1, put: k8}
+  - {at: 31ms, client: b1, put: k8}
 expect: {activity: off}
 reaches:
   - {figure: writes, at_least: 1}

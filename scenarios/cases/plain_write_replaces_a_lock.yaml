@@ -4,7 +4,6 @@
 # - else if (may_grant_lock)
 # + else if (false)
 name: plain_write_replaces_a_lock
-edition: 2
 duration: 16s
 cluster:
   nodes: 5
@@ -15,12 +14,7 @@ cluster:
   gossip_interval: 100ms
   anti_entropy_interval: 5s
   keyspace: {dw: 0}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: 1ms}, host_bandwidth: 0}
+network: {link: {latency: 1ms}}
 clients: [{name: user, count: 1, keys: 1}]
 operations:
   - {at: 4s, client: user1, node: n1, setnx: k0}

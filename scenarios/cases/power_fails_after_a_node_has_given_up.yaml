@@ -7,7 +7,6 @@
 # - injector->history->refused_until[node] > asked.nanoseconds
 # + false
 name: power_fails_after_a_node_has_given_up
-edition: 2
 duration: 710ms
 converge_within: 224400ms
 seed_offset: 345564
@@ -33,12 +32,7 @@ cluster:
     table: 4KiB
     block: 1KiB
     cache: 16KiB
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 5600ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 5600ms, link: {latency: {low: 300us}}}
 disk:
   unsynced: drawn
   sector: 64

@@ -2,7 +2,6 @@
 # proof: harness/judge/truth/truth_disks.c
 # - since < disk->slow_until ? 2 * disk->slow_sync :
 name: power_fails_during_a_slow_sync
-edition: 2
 duration: 1264ms
 converge_within: 280500ms
 cluster:
@@ -32,12 +31,7 @@ cluster:
     log_spares: 3
     filter_bits_per_key: 3
     compression: zstd
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 2916ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 2916ms, link: {latency: {low: 300us}}}
 disk:
   after_sync_error: shows
   unsynced: lost

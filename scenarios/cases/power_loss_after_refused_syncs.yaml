@@ -4,7 +4,6 @@
 # - history_note_refusals(injector->history, node, true,
 # + history_note_refusals(injector->history, node, false,
 name: power_loss_after_refused_syncs
-edition: 2
 duration: 5111ms
 converge_within: 402s
 seed_offset: 502107
@@ -35,12 +34,7 @@ cluster:
   scan: cluster
   restart_after_halt: 180ms
   store: {sync: interval, sync_interval: 300ms, log_segment: 64KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 3100ms, link: {latency: {low: 930us}}, host_bandwidth: 0}
+network: {connection_timeout: 3100ms, link: {latency: {low: 930us}}}
 disk:
   unsynced: lost
   read_latency: {low: 100us}

@@ -7,20 +7,10 @@
 # - injector->disk_of[right] != right, now
 # + false, now
 name: power_loss_shows_after_a_swap
-edition: 2
 duration: 2801ms
 converge_within: 33m
-cluster:
-  nodes: 4
-  store: {log_segment: 64KiB, memtable: 2048}
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+cluster: {nodes: 4, store: {log_segment: 64KiB, memtable: 2048}, keyspace: {dw: 0}, partitions: 64}
+network: {link: {latency: {low: 300us}}}
 disk:
   unsynced: lost
   read_latency: {low: 100us}

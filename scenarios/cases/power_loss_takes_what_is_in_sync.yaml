@@ -7,7 +7,6 @@
 # - uptime->fault_at != 0 &&
 # + false &&
 name: power_loss_takes_what_is_in_sync
-edition: 2
 duration: 2730ms
 converge_within: 396s
 seed_offset: 889706
@@ -41,12 +40,7 @@ cluster:
   dbsize: cluster
   restart_after_halt: 120ms
   store: {sync: never, sync_interval: 260ms, log_segment: 16KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 1500ms, link: {latency: {low: 100us, high: 23ms}}, host_bandwidth: 0}
+network: {connection_timeout: 1500ms, link: {latency: {low: 100us, high: 23ms}}}
 disk:
   read_latency: {low: 3700us}
   unsynced: lost

@@ -3,7 +3,6 @@
 # - loss_undone(history, &lost)
 # + 0
 name: power_loss_undoes_a_repair
-edition: 2
 duration: 2148100us
 converge_within: 294s
 seed_offset: 946759

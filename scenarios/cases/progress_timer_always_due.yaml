@@ -7,19 +7,12 @@
 # - struct instant due = store_deadline(node->store);
 # + struct instant due = node->now;
 name: progress_timer_always_due
-edition: 2
 duration: 3055718894ns
 converge_within: 30s
 cluster:
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, dw: 0}
   store: {memtable: 16KiB, block: 1KiB, table: 32KiB, log_segment: 16KiB}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: causal, count: 2, key_prefix: "causal:", keys: 20}
   - {name: plain, count: 2, key_prefix: "plain:", keys: 20}
@@ -31,5 +24,5 @@ operations:
   - {at: 2929786063ns, client: causal1, node: n1, read: "causal:13"}
   - {at: 2964284881ns, client: causal1, node: n1, put: "causal:0", size: 31936}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}

@@ -4,7 +4,6 @@
 # - bound != NULL && claims_roles
 # + false && claims_roles
 name: promise_goes_with_a_class_of_keys
-edition: 2
 duration: 5530077035ns
 converge_within: 213600ms
 seed_offset: 153868

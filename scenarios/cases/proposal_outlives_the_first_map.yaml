@@ -3,21 +3,9 @@
 # proof: engine/node/shape/shape.c
 # - shape->is_abandoned = shape->is_awaited;
 name: proposal_outlives_the_first_map
-edition: 2
 seed_offset: 37
 duration: 4s
-cluster:
-  nodes: 4
-  partitions: 16
-  vnodes: 4
-  placement: ring
-  keyspace: {dw: 0}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 4, partitions: 16, vnodes: 4, placement: ring, keyspace: {dw: 0}}
 faults:
   - {at: 500ms, kind: settings, nodes: "n1 n2 n3", for: 10ms, cluster: {placement: balanced}}
   - {at: 900ms, kind: stop, nodes: n4, for: 1500ms}

@@ -5,18 +5,9 @@
 # false_concurrency: k3 ended with #1 and #2 as siblings, but #2 was written with #1 seen
 # proof: tests/planted/put_handed_on_when_lost.patch
 name: put_handed_on_when_lost
-edition: 2
 duration: 26954547ns
-cluster:
-  nodes: 4
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+cluster: {nodes: 4, keyspace: {dw: 0}, partitions: 64}
+network: {link: {latency: {low: 300us}}}
 clients:
   - {name: writer, count: 1, context: last}
 operations:

@@ -4,23 +4,13 @@
 # phantom_values: write #1 to key 3 is there although its client was told that nothing was written
 # proof: tests/planted/put_handed_twice_called_undone.patch
 name: put_handed_twice_called_undone
-edition: 2
 duration: 283ms
-cluster:
-  nodes: 5
-  keyspace: {sloppy: false, strict: true, dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
+cluster: {nodes: 5, keyspace: {sloppy: false, strict: true, dw: 0}, partitions: 64}
 network:
   link:
     latency: {low: 200us, high: 3ms}
     messages:
       - {kinds: "put put_reply", latency: {low: 200us, high: 60ms}}
-  host_bandwidth: 0
 clients:
   - {name: plain, count: 5}
   - {name: causal, count: 4}

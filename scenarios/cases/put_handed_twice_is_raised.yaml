@@ -5,23 +5,13 @@
 # been acknowledged at 0.157640 s
 # proof: tests/planted/order_strict_write_repeated.patch
 name: put_handed_twice_is_raised
-edition: 2
 duration: 290490373ns
-cluster:
-  nodes: 4
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true, dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
+cluster: {nodes: 4, keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true, dw: 0}}
 network:
   link:
     messages:
       - {kinds: "put put_reply", latency: {low: 200us, high: 60ms}}
     latency: {low: 750us}
-  host_bandwidth: 0
 clients:
   - {name: plain, count: 2}
   - {name: causal, count: 1}

@@ -4,18 +4,8 @@
 # by figures: writes_in_doubt of the run is 1, and at most 0 is expected
 # proof: tests/planted/put_in_doubt_when_owner_dies.patch
 name: put_in_doubt_when_owner_dies
-edition: 2
 duration: 130ms
-cluster:
-  nodes: 4
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 4, keyspace: {dw: 0}, partitions: 64}
 clients:
   - {name: a, count: 1, key_prefix: a}
   - {name: c, count: 1, key_prefix: c}

@@ -3,19 +3,9 @@
 # - has_learnt = refusal->status == PEER_OTHER_MAP ||
 # + has_learnt =
 name: put_of_a_moved_key_given_up
-edition: 2
 duration: 3s
-cluster:
-  nodes: 4
-  partitions: 8
-  keyspace: {n: 1, sloppy: false, dw: 0}
-  gossip_interval: 100ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {messages: [{kinds: put, latency: {low: 80ms}}]}, host_bandwidth: 0}
+cluster: {nodes: 4, partitions: 8, keyspace: {n: 1, sloppy: false, dw: 0}, gossip_interval: 100ms}
+network: {link: {messages: [{kinds: put, latency: {low: 80ms}}]}}
 clients:
   - {count: 8, nodes: n1..n3, node: any, start: 1s, keys: 100, mix: {set: 1}}
 faults:

@@ -8,20 +8,10 @@
 # proof: engine/node/coordinator/write_order.c
 # - put_set_stage(&request->put, STAGE_FINAL);
 name: put_sent_back_for_ever
-edition: 2
 duration: 2829500us
 converge_within: 60s
-cluster:
-  nodes: 5
-  request_timeout: 250ms
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 16ms}}, host_bandwidth: 0}
+cluster: {nodes: 5, request_timeout: 250ms, keyspace: {dw: 0}}
+network: {link: {latency: {low: 16ms}}}
 clients:
   - {name: client, count: 5}
 operations:

@@ -5,7 +5,6 @@
 # began
 # proof: tests/planted/quarantine_absent_counts.patch
 name: quarantine_absent_counts
-edition: 2
 duration: 1038265128ns
 converge_within: 60s
 cluster:
@@ -15,12 +14,6 @@ cluster:
   store: {sync: always, memtable: 64, cache: 8}
   keyspace: {dw: 0}
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: writer, count: 1}
   - {name: reader, count: 1}

@@ -4,7 +4,6 @@
 # - if (partition < claims->ledger.partition_count &&
 # + if (evidence_roles(claims, node, partition, &roles) &&
 name: quarantine_ends_while_a_node_gains_keys
-edition: 2
 duration: 917077065ns
 converge_within: 4m
 seed_offset: 408636

@@ -5,7 +5,6 @@
 # it began
 # proof: tests/planted/quarantine_healed_by_one.patch
 name: quarantine_healed_by_one
-edition: 2
 duration: 1350ms
 converge_within: 60s
 cluster:

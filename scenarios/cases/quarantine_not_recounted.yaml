@@ -3,7 +3,6 @@
 # the same, n3 holds something else, n1 holds the same
 # proof: tests/planted/quarantine_not_recounted.patch
 name: quarantine_not_recounted
-edition: 2
 seed_offset: 7
 duration: 2282ms
 converge_within: 60s

@@ -1,18 +1,8 @@
 # n2 is empty, and cannot compare with n1. A strict write through n3 must not count its timestamp.
 # proof: tests/planted/query_answered_out_of_sync.patch
 name: query_answered_out_of_sync
-edition: 2
 duration: 3s
-cluster:
-  nodes: 3
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true, dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true, dw: 0}}
 clients: [{name: client, nodes: n3, keys: 1}]
 operations:
   - {at: 500ms, client: client1, set: k0, reply: ok}

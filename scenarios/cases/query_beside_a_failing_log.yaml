@@ -3,7 +3,6 @@
 # - decisions_note_query(decisions, hit->key);
 # + if (!step->has_new_map) decisions_note_query(decisions, hit->key);
 name: query_beside_a_failing_log
-edition: 2
 seed_offset: 639342
 duration: 358ms
 converge_within: 193800ms
@@ -36,12 +35,7 @@ cluster:
   dbsize: cluster
   restart_after_halt: 1300ms
   store: {sync: never, sync_interval: 28ms, log_segment: 16KiB, memtable: 8KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 3700ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 3700ms, link: {latency: {low: 300us}}}
 disk:
   sector: 4KiB
   unsynced: lost

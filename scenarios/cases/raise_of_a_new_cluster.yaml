@@ -3,7 +3,6 @@
 # proof: harness/judge/claims/decisions_map.c
 # - && version > decisions->version
 name: raise_of_a_new_cluster
-edition: 2
 duration: 21682096303ns
 converge_within: 378s
 seed_offset: 715224

@@ -3,7 +3,6 @@
 # proof: harness/judge/claims/decisions_map.c
 # - && version > decisions->version
 name: raise_proposed_again
-edition: 2
 duration: 1654400us
 converge_within: 209400ms
 seed_offset: 581367

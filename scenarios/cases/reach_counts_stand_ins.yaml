@@ -6,7 +6,6 @@
 # - quorum_can_read(quorum, owners, 0, NULL)
 # + quorum_can_read(quorum, owners, route_fallbacks(node, quorum, (struct instant){0}, true), NULL)
 name: reach_counts_stand_ins
-edition: 2
 duration: 16ms
 converge_within: 60s
 cluster: {partitions: 64, nodes: 4, store: {log_segment: 256KiB}}

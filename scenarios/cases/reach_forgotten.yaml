@@ -5,19 +5,12 @@
 # been acknowledged at 0.061260 s
 # proof: tests/planted/reach_forgotten.patch
 name: reach_forgotten
-edition: 2
 duration: 87ms
 cluster:
   nodes: 2
   keyspace: {n: 2, w: 1, sloppy: false, dw: 0}
   read_repair: false
   store: {log_segment: 256KiB}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: plain, count: 1}
   - {name: causal, count: 1}
@@ -34,7 +27,7 @@ disk:
   unsynced: lost
   read_latency: {low: 100us}
   sync_latency: {low: 1ms}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 3}
   - {figure: restarts, at_least: 2}

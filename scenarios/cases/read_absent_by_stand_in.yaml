@@ -5,20 +5,9 @@
 # value that nobody deleted
 # proof: tests/planted/read_absent_by_stand_in.patch
 name: read_absent_by_stand_in
-edition: 2
 duration: 5702ms
 converge_within: 60s
-cluster:
-  nodes: 5
-  store: {sync_interval: 100ms}
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 5, store: {sync_interval: 100ms}, keyspace: {dw: 0}, partitions: 64}
 clients:
   - {name: writer, count: 1, keys: 40}
   - {name: reader, count: 1, keys: 40}

@@ -9,7 +9,6 @@
 # + struct object received, held;
 name: read_absent_is_newer
 seed_offset: 66
-edition: 2
 duration: 8617ms
 converge_within: 60s
 cluster:

@@ -4,19 +4,13 @@
 # - MARK(node, READ_LEFT_TO_OTHERS); coordinator_get_anew(node, request);
 # + read_round_fail(node, request, partition_of_key(node, operation.key));
 name: read_after_rot
-edition: 2
 duration: 3s
 cluster:
-  limits: {row_cache: 0, repair_rate: 64MiB} # so that reads need the disk
+  limits: {row_cache: 0} # so that reads need the disk
   nodes: 2
   keyspace: {n: 2, r: 1, w: 2, dw: 0}
   partitions: 1
   store: {sync: always, memtable: 2KiB, compression: none}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {host_bandwidth: 0}
 clients:
   - {name: client, count: 1}
 operations:

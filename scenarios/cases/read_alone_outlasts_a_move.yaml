@@ -4,20 +4,14 @@
 # - !still_reads_alone(node, &operation)
 # + false
 name: read_alone_outlasts_a_move
-edition: 2
 duration: 4s
 cluster:
-  limits: {row_cache: 0, repair_rate: 64MiB} # so that reads need the disk
+  limits: {row_cache: 0} # so that reads need the disk
   nodes: 2
   keyspace: {n: 2, r: 1, w: 2, dw: 0}
   partitions: 1
   gossip_interval: 50ms
   store: {sync: always, memtable: 2KiB, compression: none}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {host_bandwidth: 0}
 disk: {read_latency: {low: 100ms}}
 clients:
   - {name: client, count: 1}

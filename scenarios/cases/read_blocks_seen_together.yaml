@@ -7,19 +7,9 @@
 # proof: engine/store/read/store_read.c
 # - query.note = lookup_notes_find(&store->read->lookups, waiter, query.hash);
 name: read_blocks_seen_together
-edition: 2
 duration: 1800ms
-cluster:
-  nodes: 1
-  keyspace: {n: 1, dw: 0}
-  store: {cache: 4KiB, memtable: 128KiB, table: 128KiB}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+cluster: {nodes: 1, keyspace: {n: 1, dw: 0}, store: {cache: 4KiB, memtable: 128KiB, table: 128KiB}}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 2ms, high: 10ms}}
 clients:
   - name: writer

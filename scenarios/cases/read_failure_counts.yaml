@@ -5,19 +5,9 @@
 # had been acknowledged at 0.013291 s
 # proof: tests/planted/read_failure_counts.patch
 name: read_failure_counts
-edition: 2
 duration: 30ms
 converge_within: 60s
-cluster:
-  nodes: 3
-  keyspace: {sloppy: false, dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, keyspace: {sloppy: false, dw: 0}}
 clients:
   - {name: late, count: 1, key_prefix: "late:", keys: 300}
 operations:

@@ -3,7 +3,6 @@
 # proof: engine/node/peers/gate.c
 # - && !has_unchecked_map(node)
 name: read_misses_a_write_of_a_rotten_founder
-edition: 2
 duration: 2708ms
 converge_within: 200760ms
 cluster:

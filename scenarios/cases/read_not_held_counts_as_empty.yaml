@@ -5,20 +5,9 @@
 # been acknowledged at 0.812893 s
 # proof: tests/planted/read_not_held_counts_as_empty.patch
 name: read_not_held_counts_as_empty
-edition: 2
 duration: 925ms
 converge_within: 60s
-cluster:
-  nodes: 3
-  keyspace: {sloppy: false, dw: 0}
-  store: {sync: always}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, keyspace: {sloppy: false, dw: 0}, store: {sync: always}}
 clients:
   - {name: writer, count: 1}
   - {name: reader, count: 1}

@@ -4,7 +4,6 @@
 # - if (refuse_early_read(node, link, message))
 # + if (false)
 name: read_overtakes_the_news_of_an_old_disk
-edition: 2
 seed_offset: 54
 duration: 2600ms
 cluster:
@@ -13,11 +12,7 @@ cluster:
   keyspace: {n: 2, r: 1, w: 2, sloppy: false, dw: 0}
   store: {sync: always}
   step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 1ms, high: 60ms}}, host_bandwidth: 0}
+network: {link: {latency: {low: 1ms, high: 60ms}}}
 clients:
   - {name: client, count: 12, keys: 1}
 operations:

@@ -7,7 +7,6 @@
 # - read_merge(node, request, slot, payload, known)
 # + is_self(node, slot->member) ? READ_IS_MERGED : read_merge(node, request, slot, payload, known)
 name: read_own_replica_ignored
-edition: 2
 duration: 2443200us
 converge_within: 60s
 cluster:
@@ -18,12 +17,6 @@ cluster:
   dead_after: 1s
   anti_entropy_interval: 1s
   request_timeout: 500ms
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: majority, count: 1}
 operations:
@@ -32,7 +25,7 @@ operations:
 faults:
   - {at: 20ms, kind: partition, for: 2420ms, groups: ["n2 n3 majority1", n1]}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

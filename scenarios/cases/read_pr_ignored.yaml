@@ -5,20 +5,9 @@
 # proof: engine/node/coordinator/quorum/quorum_round.c
 # - count_owners(round, slots) >= quorum->pr &&
 name: read_pr_ignored
-edition: 2
 duration: 430ms
 converge_within: 60s
-cluster:
-  nodes: 3
-  request_timeout: 400ms
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, request_timeout: 400ms, keyspace: {dw: 0}}
 clients:
   - {name: anybody_writes, count: 1, key_prefix: "a:"}
   - {name: one_of_owners, count: 1, key_prefix: "a:", request: {pr: 3}}

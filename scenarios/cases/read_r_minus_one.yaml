@@ -5,7 +5,6 @@
 # been acknowledged at 0.022530 s
 # proof: tests/planted/read_r_minus_one.patch
 name: read_r_minus_one
-edition: 2
 duration: 27ms
 converge_within: 60s
 cluster:
@@ -16,12 +15,6 @@ cluster:
   dead_after: 1s
   anti_entropy_interval: 1s
   request_timeout: 500ms
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: majority, count: 1}
   - {name: minority, count: 1}
@@ -31,7 +24,7 @@ operations:
 faults:
   - {at: 10ms, kind: partition, for: 20ms, groups: ["n2 n3 majority1", "n1 minority1"]}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

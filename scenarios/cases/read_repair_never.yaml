@@ -5,20 +5,9 @@
 # over partition 17; their owners differ on k3
 # proof: tests/planted/read_repair_never.patch
 name: read_repair_never
-edition: 2
 duration: 40ms
 converge_within: 10s
-cluster:
-  nodes: 3
-  handoff_interval: 0
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, handoff_interval: 0, keyspace: {dw: 0}}
 clients:
   - {name: writer, count: 1}
   - {name: reader, count: 1}

@@ -7,21 +7,9 @@
 # - if (!is_self(node, slot->member))
 # + if (!is_self(node, slot->member) || !tracked)
 name: read_repair_not_itself
-edition: 2
 duration: 1104ms
 converge_within: 10s
-cluster:
-  nodes: 3
-  keyspace: {sloppy: false, dw: 0}
-  gossip_interval: 200ms
-  suspect_after: 600ms
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, keyspace: {sloppy: false, dw: 0}, gossip_interval: 200ms, suspect_after: 600ms}
 clients:
   - {name: writer, count: 1}
   - {name: reader, count: 1}

@@ -7,20 +7,13 @@
 # - if (repairs->count > 0 && --repairs->count == 0) repairs->bytes = 0;
 # + (void)repairs;
 name: read_repairs_counted_for_ever
-edition: 2
 duration: 60ms
 converge_within: 10s
 cluster:
   nodes: 3
   handoff_interval: 0
   keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: writer, count: 1}
   - {name: reader, count: 1}

@@ -5,19 +5,12 @@
 # proof: engine/node/coordinator/quorum/quorum_round.c
 # - !has_shown_all(round, slot) &&
 name: read_repairs_everybody
-edition: 2
 duration: 22ms
 converge_within: 30s
 cluster:
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, dw: 0}
   store: {memtable: 16KiB, block: 1KiB, table: 32KiB, log_segment: 16KiB}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: causal, count: 1, key_prefix: "causal:"}
 operations:
@@ -26,7 +19,7 @@ operations:
   - {at: 10ms, client: causal1, put: "causal:16"}
   - {at: 20ms, client: causal1, put: "causal:18"}
 expect: {figures: [{figure: read_repairs, at_most: 20}]}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

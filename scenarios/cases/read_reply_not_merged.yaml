@@ -7,7 +7,6 @@
 # - merge_differing(node, request, slot, payload, known)
 # + READ_IS_MERGED
 name: read_reply_not_merged
-edition: 2
 duration: 124ms
 converge_within: 60s
 cluster:
@@ -17,12 +16,6 @@ cluster:
   anti_entropy_interval: 15s
   request_timeout: 800ms
   store: {sync: always}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: client, count: 1}
 operations:
@@ -31,7 +24,7 @@ operations:
 faults:
   - {at: 100ms, kind: crash, nodes: n2, for: 20ms}
 expect: {regular_reads: checked, read_your_writes: checked, monotonic_reads: checked}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -5,18 +5,9 @@
 # proof: engine/node/replica/replica_wait.c
 # - if (replica->is_waking) replica->awaited[leaf] = replica->last_sequence;
 name: read_starved_by_writes
-edition: 2
 duration: 1s
-cluster:
-  nodes: 1
-  keyspace: {n: 1, dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+cluster: {nodes: 1, keyspace: {n: 1, dw: 0}}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 10ms}, sync_latency: {low: 1ms}}
 clients: [{name: writer, count: 2}, {name: reader}]
 operations:

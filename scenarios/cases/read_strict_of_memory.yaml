@@ -7,7 +7,6 @@
 # - replica_may_lose(node, place)
 # + false
 name: read_strict_of_memory
-edition: 2
 duration: 89ms
 converge_within: 60s
 cluster:
@@ -17,12 +16,6 @@ cluster:
     - {name: single, prefix: "single:", n: 1, r: 1, w: 1, sloppy: false, strict: true, dw: 0}
   hedge_after: 10ms
   store: {sync: interval, memtable: 64KiB, log_allocate: false}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: client, count: 2}
 operations:
@@ -32,7 +25,7 @@ operations:
 faults:
   - {at: 50ms, kind: disk, nodes: "n1 n2 n3", for: 40ms, disk: {capacity: 1KiB}}
   - {at: 73ms, kind: crash, nodes: "n1 n2 n3", for: 10ms}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -5,7 +5,6 @@
 # which an earlier read had shown at 0.076205 s
 # proof: tests/planted/read_strict_of_own_memory.patch
 name: read_strict_of_own_memory
-edition: 2
 duration: 95ms
 converge_within: 60s
 cluster:
@@ -17,11 +16,6 @@ cluster:
   hedge_after: 10ms
   store: {sync: interval, memtable: 64KiB, log_allocate: false}
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: lone, count: 2, key_prefix: "single:"}
 operations:
@@ -31,7 +25,7 @@ operations:
 faults:
   - {at: 60ms, kind: disk, nodes: "n1 n2 n3", for: 40ms, disk: {capacity: 1KiB}}
   - {at: 80ms, kind: crash, nodes: "n1 n2 n3", for: 10ms}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

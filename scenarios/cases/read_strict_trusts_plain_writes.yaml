@@ -5,7 +5,6 @@
 # in between
 # proof: tests/planted/read_strict_trusts_plain_writes.patch
 name: read_strict_trusts_plain_writes
-edition: 2
 duration: 7702217167ns
 converge_within: 60s
 cluster:
@@ -16,11 +15,6 @@ cluster:
   read_repair: false
   store: {sync: always, log_segment: 256KiB, compression: none, memtable: 32, cache: 32, block: 32}
   partitions: 4
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer_a, count: 1, key_prefix: a, keys: 3}
   - {name: writer_b, count: 1, key_prefix: b, keys: 3}
@@ -85,7 +79,7 @@ faults:
   - {at: 6014601834ns, kind: pause, nodes: n3, for: 403228403ns}
   - {at: 6228377646ns, kind: partition, for: 247738995ns, groups: [n4, "n1 n2 n3"]}
 expect: {activity: off}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 6}

@@ -5,20 +5,10 @@
 # earlier read had shown at 2.401815 s
 # proof: tests/planted/read_strict_without_repair.patch
 name: read_strict_without_repair
-edition: 2
 duration: 2404ms
 converge_within: 60s
-cluster:
-  nodes: 3
-  keyspace: {sloppy: false, strict: true, dw: 0}
-  read_repair: false
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 700ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+cluster: {nodes: 3, keyspace: {sloppy: false, strict: true, dw: 0}, read_repair: false}
+network: {connection_timeout: 700ms, link: {latency: {low: 300us}}}
 clients:
   - {name: reader, count: 1}
   - {name: stuck_a, count: 1}

@@ -7,7 +7,6 @@
 # - read_merge(node, request, slot, payload, known)
 # + slot->stands_for == 2 ? READ_IS_MERGED : read_merge(node, request, slot, payload, known)
 name: read_third_replica_ignored
-edition: 2
 duration: 4881ms
 converge_within: 60s
 cluster:
@@ -19,12 +18,6 @@ cluster:
   anti_entropy_interval: 1s
   request_timeout: 500ms
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: majority, count: 1}
 operations:

@@ -7,7 +7,6 @@
 # - merge_differing(node, request, slot, payload, known)
 # + slot->stands_for == 2 ? READ_IS_MERGED : merge_differing(node, request, slot, payload, known)
 name: read_third_replica_not_merged
-edition: 2
 duration: 18263960ns
 converge_within: 60s
 cluster:
@@ -22,12 +21,7 @@ cluster:
   read_repair: false
   store: {sync: always}
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 700ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 700ms, link: {latency: {low: 300us}}}
 clients:
   - {name: writer, count: 1}
 operations:

@@ -7,7 +7,6 @@
 # - placement_is_heard(&place) && trust_answers_reads
 # + placement_is_heard(&place) || trust_answers_reads
 name: read_wiped_replica_counts
-edition: 2
 duration: 1820384170ns
 converge_within: 60s
 cluster:
@@ -21,12 +20,6 @@ cluster:
   anti_entropy_interval: 20s
   read_repair: false
   store: {sync: always}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 1}
   - {name: reader, count: 1}
@@ -38,7 +31,7 @@ faults:
   - {at: 1730ms, kind: disk_wipe, nodes: n3, for: 10ms}
   - {at: 1730ms, kind: partition, for: 90ms, groups: [n2, "n1 n3"]}
 expect: {regular_reads: checked, stale_reads: checked}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -7,19 +7,9 @@
 # - if (unproven(store) == NULL)
 # + if (unproven(store) == NULL || unproven(store)->end > 0)
 name: recovered_log_not_synced
-edition: 2
 duration: 150ms
 converge_within: 60s
-cluster:
-  nodes: 1
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 1, keyspace: {dw: 0}}
 clients:
   - {name: client, count: 1}
 operations:

@@ -3,7 +3,6 @@
 # proof: harness/judge/claims/repeated_work.c
 # - !receiver->lacks_memory &&
 name: refused_hint_is_sent_again
-edition: 2
 duration: 26300ms
 converge_within: 396s
 seed_offset: 225923
@@ -36,18 +35,13 @@ cluster:
   scan: cluster
   restart_after_halt: 1100ms
   store: {sync: interval, sync_interval: 66ms, log_segment: 16KiB, cache: 128KiB}
-  work_cost: {entry: 1500ns, kibibyte: 1us, socket: 0}
+  work_cost: {entry: 1500ns, kibibyte: 1us}
   founders: 5
-  step_cost: 5us
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 network:
   datacentres:
     - {from: east, to: west, link: {latency: {low: 29ms}}}
   connection_timeout: 4s
   link: {latency: {low: 300us}}
-  host_bandwidth: 0
 disk:
   unsynced: lost
   bandwidth: 16MiB

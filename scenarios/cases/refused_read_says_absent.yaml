@@ -7,21 +7,15 @@
 # - refuse_read(node, read, PEER_BUSY, &answer);
 # + refuse_read(node, read, PEER_OK, &answer);
 name: refused_read_says_absent
-edition: 2
 duration: 2750ms
 cluster:
   nodes: 4
   keyspaces:
     - {name: single, prefix: "s:", n: 1, dw: 0}
-  limits: {requests: 1, repair_rate: 64MiB}
+  limits: {requests: 1}
   store: {memtable: 2, cache: 0}
   keyspace: {dw: 0}
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {host_bandwidth: 0}
 disk: {read_latency: {low: 16ms}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 clients:
   - {name: client, count: 1, keys: 300}

@@ -4,7 +4,6 @@
 # - if (relays != 0)
 # + if (false)
 name: relay_cut_off_without_hedging
-edition: 2
 duration: 5s
 cluster:
   nodes: 3
@@ -17,12 +16,6 @@ cluster:
   hedge_after: 0
   gossip_interval: 100ms
   suspect_after: 300ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: client, count: 1, nodes: n3}
 operations:

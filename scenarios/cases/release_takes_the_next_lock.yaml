@@ -4,18 +4,9 @@
 # - has_only_successor(local, dot)
 # + false
 name: release_takes_the_next_lock
-edition: 2
 duration: 8s
 seed_offset: 2
-cluster:
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {keyspace: {dw: 0}}
 clients:
   - {name: worker, application: lock, ttl: 2s, hold: 200ms, count: 5, think_time: 1ms..5ms,
      start: 1s, key_prefix: "lock:", keys: 1}

@@ -4,7 +4,6 @@
 # - roll->removal = roll->version_heard;
 # + keep(roll, map);
 name: removal_is_lost_before_its_sync
-edition: 2
 duration: 63299930us
 converge_within: 33m
 seed_offset: 47
@@ -20,12 +19,7 @@ cluster:
     table: 32KiB
     log_segment: 64KiB
     compression: none
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 1ms}}, host_bandwidth: 0}
+network: {link: {latency: {low: 1ms}}}
 disk:
   sync_latency: {low: 50ms}
   read_latency: {low: 100us}

@@ -4,7 +4,6 @@
 # - is_ours && node->map_durable >= node->map
 # + is_ours
 name: removal_told_in_a_handshake_before_its_sync
-edition: 2
 seed_offset: 924648
 duration: 1901ms
 converge_within: 192600ms
@@ -26,12 +25,7 @@ cluster:
   restart_after_halt: 100ms
   store: {sync: interval, sync_interval: 1s, log_segment: 16KiB, memtable: 8KiB}
   founders: 2
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 460ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 460ms, link: {latency: {low: 300us}}}
 disk: {write_latency: {low: 10us, high: 13ms}, unsynced: lost, sync_latency: {low: 1760ns}}
 faults:
   - {at: 10ms, kind: leave, nodes: n1}

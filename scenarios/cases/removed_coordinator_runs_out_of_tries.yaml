@@ -5,7 +5,6 @@
 # - return request->phase != REQUEST_ANSWERED;
 # + return false;
 name: removed_coordinator_runs_out_of_tries
-edition: 2
 duration: 1239ms
 converge_within: 33m
 cluster:
@@ -16,12 +15,7 @@ cluster:
   suspect_after: 300ms
   request_timeout: 500ms
   store: {log_segment: 64KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 10us, high: 60us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 10us, high: 60us}}}
 disk: {sync_latency: {low: 5ms}, read_latency: {low: 100us}, write_latency: {low: 50us}}
 clients:
   - {name: client, count: 1}

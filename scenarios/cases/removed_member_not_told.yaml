@@ -5,7 +5,6 @@
 # 1 keys
 # proof: tests/planted/removed_member_not_told.patch
 name: removed_member_not_told
-edition: 2
 duration: 6800ms
 cluster:
   nodes: 4
@@ -13,11 +12,6 @@ cluster:
   keyspace: {n: 3, r: 2, w: 2, dw: 0}
   suspect_after: 500ms
   dead_after: 500ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: client, count: 1, keys: 200}
 operations:
@@ -25,7 +19,7 @@ operations:
 faults:
   - {at: 100ms, kind: partition, for: 6800ms, groups: ["n1 n2 n3 client1", n4]}
   - {at: 3200ms, kind: leave, nodes: n4}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

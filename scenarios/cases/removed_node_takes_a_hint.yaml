@@ -2,7 +2,6 @@
 # it is about to exit with the hint.
 # proof: tests/planted/removed_node_takes_a_hint.patch
 name: removed_node_takes_a_hint
-edition: 2
 duration: 7s
 converge_within: 120s
 cluster:
@@ -26,12 +25,7 @@ cluster:
     compression: none
     cache: 2048
     block: 2048
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 1499us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 1499us}}}
 clients:
   - {name: client, count: 3, timeout: 300ms, keys: 200}
 operations:

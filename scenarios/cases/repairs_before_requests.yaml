@@ -7,18 +7,9 @@
 # - scheduler->config.repair_rate > 0 && !scheduler_is_idle(scheduler)
 # + false
 name: repairs_before_requests
-edition: 2
 duration: 1400ms
-cluster:
-  nodes: 3
-  limits: {repair_rate: 1MiB}
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {link: {latency: {low: 200us}, bandwidth: 20MiB}, host_bandwidth: 0}
+cluster: {nodes: 3, limits: {repair_rate: 1MiB}, keyspace: {dw: 0}}
+network: {link: {latency: {low: 200us}, bandwidth: 20MiB}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 clients:
   - name: writer

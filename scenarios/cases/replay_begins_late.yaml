@@ -8,20 +8,9 @@
 # + return sequence <= store->live->facts.flushed_sequence + 1 || memtables_apply(store->memtables,
 # + &batch, sequence, 0);
 name: replay_begins_late
-edition: 2
 duration: 551ms
 converge_within: 60s
-cluster:
-  clock_bound: 0
-  nodes: 1
-  store: {sync: always, memtable: 1024}
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
+cluster: {clock_bound: 0, nodes: 1, store: {sync: always, memtable: 1024}, keyspace: {dw: 0}}
 disk:
   read_latency: {low: 100us}
   unsynced: lost
@@ -33,7 +22,7 @@ operations:
   - {at: 300ms, client: plain1, remove: "p:16"}
 faults:
   - {at: 550ms, kind: crash, nodes: n1}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: flushes, at_least: 1}

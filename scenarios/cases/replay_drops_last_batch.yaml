@@ -8,19 +8,12 @@
 # + if (record->count > 1 && i + 1 == record->count) return true; bool replayed =
 # + log_removal_is_next(&reader) ? replay_removal(store, &reader, sequence)
 name: replay_drops_last_batch
-edition: 2
 duration: 220ms
 converge_within: 60s
 cluster:
   nodes: 1
   keyspace: {n: 1, r: 1, w: 1, dw: 0}
   store: {log_allocate: false, sync: interval, sync_interval: 100ms}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 disk:
   unsynced: lost
   write_latency: {low: 40ms}
@@ -33,7 +26,7 @@ operations:
   - {at: 100ms, client: client1, put: k0}
 faults:
   - {at: 210ms, kind: crash, nodes: n1, for: 10ms, how: kill}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

@@ -6,19 +6,9 @@
 # - if (file.kind != FILE_LOG || file.number < store->live->facts.log_first)
 # + if (file.kind != FILE_LOG || file.number <= store->live->facts.log_first)
 name: replay_skips_segment
-edition: 2
 duration: 960ms
 converge_within: 60s
-cluster:
-  nodes: 1
-  store: {sync: always, memtable: 256}
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
+cluster: {nodes: 1, store: {sync: always, memtable: 256}, keyspace: {dw: 0}}
 disk:
   read_latency: {low: 100us}
   unsynced: lost
@@ -30,7 +20,7 @@ operations:
   - {at: 700ms, client: plain1, remove: "p:14"}
 faults:
   - {at: 950ms, kind: crash, nodes: n1}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: flushes, at_least: 1}

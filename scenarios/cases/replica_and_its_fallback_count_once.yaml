@@ -4,7 +4,6 @@
 # - one_for_each_owner(round, answered(round))
 # + answered(round)
 name: replica_and_its_fallback_count_once
-edition: 2
 duration: 3s
 cluster:
   nodes: 4
@@ -13,12 +12,7 @@ cluster:
   hedge_after: 1500us
   handoff_interval: 250ms
   store: {sync: always}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 clients:
   - {name: client, count: 1, key_prefix: "ov:"}

@@ -4,7 +4,6 @@
 # - took > need->uptime->nodes[node]
 # + took > need->uptime->nodes[need->node]
 name: replica_with_a_shorter_timeout
-edition: 2
 duration: 4s
 cluster:
   nodes: 3
@@ -14,12 +13,6 @@ cluster:
   vnodes: 1
   request_timeout: 74ms
   store: {sync: never}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 disk: {sync_latency: {low: 90ms}}
 clients:
   - {name: client, count: 1, key_prefix: "ft:"}

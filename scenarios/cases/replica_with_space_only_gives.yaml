@@ -2,7 +2,6 @@
 # but plenty of space, so a session that only gives does not make them ready.
 # proof: tests/planted/replica_with_space_only_gives.patch
 name: replica_with_space_only_gives
-edition: 2
 duration: 6s
 cluster:
   nodes: 4
@@ -10,12 +9,6 @@ cluster:
   partitions: 4
   keyspace: {n: 3, r: 3, w: 1, dw: 0}
   gossip_interval: 100ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 disk: {capacity: 4GiB, reports_free_space: true}
 clients:
   - {count: 1, nodes: n2, rate: 20, stop: 2s, mix: {set: 1}}

@@ -8,19 +8,8 @@
 # - fewest_owners(map)
 # + map->partitions[0].owners.count
 name: replicas_grow_while_a_newcomer_is_late
-edition: 2
 duration: 5s
-cluster:
-  nodes: 4
-  founders: 1
-  keyspace: {n: 2, r: 2, w: 2, sloppy: false, dw: 0}
-  partitions: 8
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 4, founders: 1, keyspace: {n: 2, r: 2, w: 2, sloppy: false, dw: 0}, partitions: 8}
 clients:
   - {count: 1, nodes: n1, rate: 10, mix: {set: 1}}
 faults:

@@ -3,7 +3,6 @@
 # - if (named >
 # + named = 0; if (named >
 name: request_names_more_than_the_new_n
-edition: 2
 duration: 2170ms
 converge_within: 223200ms
 seed_offset: 916625
@@ -27,12 +26,7 @@ cluster:
   node_settings:
     - {nodes: n1, clock: {offset: -300ms}}
   founders: 3
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 2300ms, link: {latency: {low: 5700us}}, host_bandwidth: 0}
+network: {connection_timeout: 2300ms, link: {latency: {low: 5700us}}}
 disk:
   unsynced: lost
   sector: 4KiB

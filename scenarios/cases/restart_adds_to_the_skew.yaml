@@ -4,10 +4,9 @@
 # - with_margin(clocks->leads[node])
 # + clocks->leads[node]
 name: restart_adds_to_the_skew
-edition: 2
-duration: 663ms
+seed_offset: 827584
+duration: 963ms
 converge_within: 4m
-seed_offset: 827571
 cluster:
   nodes: 5
   node_settings:
@@ -39,17 +38,11 @@ cluster:
   store: {sync: always, sync_interval: 22ms, log_segment: 16KiB, block: 1KiB}
   clock: {offset: 1s, drift_per_million: 500}
   founders: 5
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 network:
   datacentres:
     - {from: east, to: west, link: {latency: {low: 2ms, high: 12ms}}}
   connection_timeout: 56s
   link: {latency: {low: 30ms}}
-  host_bandwidth: 0
 disk:
   sector: 64
   unsynced: lost
@@ -59,15 +52,16 @@ disk:
 clients:
   - {name: a, count: 1, key_prefix: "oc:", context: last, request: {w: 1}}
 operations:
-  - {at: 200ms, client: a1, put: "oc:4"}
-  - {at: 560ms, client: a1, put: "oc:4"}
+  - {at: 500ms, client: a1, put: "oc:4"}
+  - {at: 860ms, client: a1, put: "oc:4"}
 faults:
-  - {at: 380ms, kind: crash, nodes: "n1 n3", for: 20ms, how: kill}
-  - {at: 400ms, kind: partition, for: 100ms, groups: ["n1 n2", "n3 n4 n5"], one_way: true}
-  - {at: 400ms, kind: audit, operation: set}
-  - {at: 474ms, kind: restore, nodes: n3, for: 10ms}
-  - {at: 500ms, kind: audit}
-  - {at: 550ms, kind: audit}
+  - {at: 300ms, kind: link, from: a1, to: all, link: {latency: 30ms}}
+  - {at: 680ms, kind: crash, nodes: "n1 n3", for: 20ms, how: kill}
+  - {at: 700ms, kind: partition, for: 100ms, groups: ["n1 n2", "n3 n4 n5"], one_way: true}
+  - {at: 744ms, kind: audit, operation: set}
+  - {at: 774ms, kind: restore, nodes: n3, for: 10ms}
+  - {at: 800ms, kind: audit}
+  - {at: 850ms, kind: audit}
 expect: {activity: off}
 reaches:
   - {figure: writes, at_least: 1}

@@ -5,7 +5,6 @@
 # - splits_cluster(injector, action, i)
 # + false
 name: restore_from_before_the_only_peer_joined
-edition: 2
 duration: 5508579539ns
 converge_within: 33m
 seed_offset: 21
@@ -16,12 +15,6 @@ cluster:
   store: {log_segment: 64KiB, compression: none}
   founders: 1
   hedge_after: 0
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: client, count: 2, keys: 20}
 operations:

@@ -4,7 +4,6 @@
 # - may_destroy = action_has(action->kind, BRINGS_OLD_DISK)
 # + may_destroy = action->kind == ACT_ROLLBACK
 name: restore_of_all_that_have_the_map
-edition: 2
 duration: 16275039117ns
 converge_within: 294s
 seed_offset: 72109
@@ -32,12 +31,8 @@ cluster:
   node_settings:
     - {nodes: n2, weight: 4}
   founders: 3
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
   forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 55s, link: {latency: {low: 13ms}}, host_bandwidth: 0}
+network: {connection_timeout: 55s, link: {latency: {low: 13ms}}}
 disk:
   unsynced: lost
   sync_latency: {low: 3100us}

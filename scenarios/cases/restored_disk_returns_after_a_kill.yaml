@@ -4,7 +4,6 @@
 # - store->live->owes_acceptance |= store->live->facts.rolled_back;
 # +
 name: restored_disk_returns_after_a_kill
-edition: 2
 duration: 9s
 cluster:
   nodes: 3

@@ -4,7 +4,6 @@
 # - holes->is_restored && !holes->has_heard_of_others;
 # + holes->is_restored;
 name: restored_disk_returns_before_it_was_in_sync
-edition: 2
 duration: 9s
 cluster:
   nodes: 3

@@ -4,7 +4,6 @@
 # - has_all_votes ? ~by_consensus
 # + has_all_votes ? 0 * by_consensus
 name: returning_volume_replaces_the_only_copy
-edition: 2
 duration: 3s
 cluster:
   nodes: 3

@@ -7,7 +7,6 @@
 # - EXCUSE_MAP_LOST, have_all_lost_the_map(run)
 # + EXCUSE_MAP_LOST, false
 name: rollback_of_the_only_map
-edition: 2
 duration: 11067959333ns
 converge_within: 222s
 seed_offset: 493439
@@ -32,12 +31,7 @@ cluster:
     block: 64
     cache: 256
     compression: none
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 6ms}}, host_bandwidth: 0}
+network: {link: {latency: {low: 6ms}}}
 disk:
   sync_latency: {low: 20ms}
   read_latency: {low: 100us}

@@ -6,19 +6,8 @@
 # - destroys_the_map(injector, action)
 # + false
 name: rollback_that_forgets_a_removal
-edition: 2
 duration: 4s
-cluster:
-  nodes: 2
-  keyspace: {n: 1, r: 1, w: 1, dw: 0}
-  partitions: 8
-  gossip_interval: 20ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 2, keyspace: {n: 1, r: 1, w: 1, dw: 0}, partitions: 8, gossip_interval: 20ms}
 faults:
   - {at: 650ms, for: 20ms, kind: disk_snapshot, nodes: n1}
   - {at: 500ms, kind: leave, nodes: n2}

@@ -4,7 +4,6 @@
 # - disk->has_gone_back = disk->starts_unaware = is_old_copy
 # + is_old_copy
 name: rollback_that_no_peer_remembers
-edition: 2
 duration: 58900us
 converge_within: 402s
 seed_offset: 983289
@@ -34,12 +33,7 @@ cluster:
     cache: 1
     block: 32
     compression: none
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 70s, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 70s, link: {latency: {low: 300us}}}
 clients:
   - {name: a, count: 1, timeout: 44ms, key_prefix: "fc:", keys: 20, context: fresh}
   - {name: b, count: 1, key_prefix: "fc:", keys: 20, context: none}

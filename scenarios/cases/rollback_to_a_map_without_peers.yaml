@@ -4,7 +4,6 @@
 # - asks_for_map(node, link, hello, cluster)
 # + false
 name: rollback_to_a_map_without_peers
-edition: 2
 duration: 12s
 converge_within: 60s
 cluster:
@@ -14,12 +13,6 @@ cluster:
   partitions: 4
   gossip_interval: 150ms
   anti_entropy_interval: 700ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: a, count: 1}
 operations:

@@ -5,7 +5,6 @@
 # - known != NULL && known->is_on_old_disk
 # + false
 name: rollback_to_the_former_cluster
-edition: 2
 duration: 5951653us
 converge_within: 5m
 seed_offset: 170105
@@ -24,12 +23,7 @@ cluster:
   read_repair: false
   restart_after_halt: 100ms
   store: {sync: interval, sync_interval: 480ms, log_segment: 16KiB, memtable: 16KiB, cache: 128KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 12s, host_bandwidth: 0}
+network: {connection_timeout: 12s}
 disk: {unsynced: lost, after_sync_error: shows}
 clients:
   - {name: b, count: 1, key_prefix: "fp:", keys: 20, context: last}

@@ -8,7 +8,6 @@
 # - destroys_the_map(injector, action)
 # + false
 name: rollback_to_the_joint_phase_of_a_removal
-edition: 2
 seed_offset: 924573
 duration: 1970ms
 converge_within: 192600ms
@@ -29,12 +28,7 @@ cluster:
   read_repair: false
   restart_after_halt: 100ms
   store: {sync: interval, sync_interval: 1s, log_segment: 16KiB, memtable: 8KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 460ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 460ms, link: {latency: {low: 300us}}}
 disk:
   write_latency: {low: 10us, high: 13ms}
   unsynced: lost

@@ -3,7 +3,6 @@
 # missed, or it reads k3 as absent, and may discard as deleted what n2 has.
 # proof: tests/planted/rolled_back_sole_owner_discards.patch
 name: rolled_back_sole_owner_discards
-edition: 2
 duration: 8233025839ns
 converge_within: 222s
 seed_offset: 493439
@@ -27,11 +26,6 @@ cluster:
     memtable: 1024
     block: 64
     cache: 256
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: a, count: 2}
 operations:
@@ -45,7 +39,7 @@ faults:
 expect:
   activity: off
   figures: [{figure: stale_reads_excused, at_most: 0}]
-network: {link: {latency: {low: 520us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 520us}}}
 disk:
   sync_latency: {low: 6656us}
   read_latency: {low: 100us}

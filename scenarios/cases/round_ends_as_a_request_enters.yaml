@@ -4,7 +4,6 @@
 # - ticket.round == window->round
 # + !instant_before(ticket.at, window->round_began)
 name: round_ends_as_a_request_enters
-edition: 2
 duration: 2879327us
 converge_within: 4m
 seed_offset: 402278
@@ -35,12 +34,7 @@ cluster:
   node_settings:
     - {nodes: n2, clock: {offset: 360ms}}
     - {nodes: n1, clock: {offset: 3600ms}}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 19s, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 19s, link: {latency: {low: 300us}}}
 clients:
   - {name: a, count: 6, key_prefix: "gc:", keys: 20, context: fresh}
   - {name: b, count: 4, timeout: 19ms, key_prefix: "gc:", keys: 20, context: none}

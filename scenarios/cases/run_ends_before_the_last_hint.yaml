@@ -5,7 +5,6 @@
 # + false
 name: run_ends_before_the_last_hint
 seed_offset: 13
-edition: 2
 duration: 3s
 converge_within: 1s
 cluster:

@@ -6,7 +6,6 @@
 # - &number);
 # + enum store_status status = store_checkpoint(node->store, &number);
 name: save_in_the_step_that_ends_another
-edition: 2
 seed_offset: 999844
 duration: 1025200us
 converge_within: 522s
@@ -26,19 +25,14 @@ cluster:
   read_repair: false
   restart_after_halt: 370ms
   store: {sync: always, sync_interval: 30ms, log_segment: 16KiB, compression: none}
-  limits: {requests: 1, repair_rate: 64MiB}
+  limits: {requests: 1}
   founders: 2
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
 network:
   connection_timeout: 1100ms
   link:
     latency: {low: 10us, high: 6900us}
     messages:
       - {kinds: read, latency: {kind: exponential, mean: 3800us}}
-  host_bandwidth: 0
 disk: {sync_latency: {low: 500us, high: 5300us}, unsynced: drawn}
 clients:
   - {name: a, count: 6, key_prefix: "ix:", keys: 20, context: last}

@@ -1,18 +1,8 @@
 # With w: 2 of 3 a page needs two lists. KEYS through a node that is alone must fail.
 # proof: tests/planted/scan_one_replica_short.patch
 name: scan_one_replica_short
-edition: 2
 duration: 2s
-cluster:
-  nodes: 3
-  keyspace: {n: 3, r: 1, w: 2, sloppy: false, dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, keyspace: {n: 3, r: 1, w: 2, sloppy: false, dw: 0}}
 clients: [{name: client, nodes: n1, keys: 1}]
 operations:
   - {at: 500ms, client: client1, set: k0, reply: ok}

@@ -3,7 +3,6 @@
 # - if (entry->current->bad_bytes == 0)
 # + entry->current->bad_bytes = 0;
 name: second_bad_sector_heals_nothing
-edition: 2
 duration: 2401ms
 converge_within: 279s
 seed_offset: 868787

@@ -6,7 +6,6 @@
 # - if (node->map > 1) shape_tell
 # + if (*refusals == 0 && node->map > 1) shape_tell
 name: second_owner_is_not_given_the_map
-edition: 2
 duration: 11454677569ns
 converge_within: 33m
 seed_offset: 699569
@@ -20,12 +19,7 @@ cluster:
     - {nodes: n7..n9, datacentre: c}
     - {nodes: n10..n12, datacentre: d}
   store: {log_segment: 64KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 100us..500us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 100us..500us}}}
 clients:
   - {name: flow, count: 9, key_prefix: kf, keys: 60}
 operations:

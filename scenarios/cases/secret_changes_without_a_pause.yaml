@@ -3,7 +3,6 @@
 # - note_step(injector, node); injector->history
 # + (void)note_step; injector->history
 name: secret_changes_without_a_pause
-edition: 2
 duration: 2100200us
 converge_within: 570s
 seed_offset: 219224

@@ -4,7 +4,6 @@
 # - note_step(injector, node); injector->history
 # + (void)note_step; injector->history
 name: secret_is_dropped_before_its_successor_is_proved
-edition: 2
 duration: 4010ms
 converge_within: 282s
 seed_offset: 269864

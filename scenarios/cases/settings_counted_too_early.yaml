@@ -4,7 +4,6 @@
 # - recount->left--;
 # + recount->left = 0;
 name: settings_counted_too_early
-edition: 2
 duration: 121ms
 converge_within: 90s
 cluster:
@@ -15,12 +14,6 @@ cluster:
   anti_entropy_interval: 500ms
   read_repair: false
   store: {memtable: 16KiB, block: 1KiB, table: 32KiB, log_segment: 16KiB}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: writer, count: 1}
 operations:
@@ -30,7 +23,7 @@ faults:
     kind: keyspaces
     cluster: {keyspace: {n: 4, r: 1, w: 2}}
 expect: {figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

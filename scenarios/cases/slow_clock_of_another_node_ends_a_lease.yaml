@@ -2,19 +2,12 @@
 # lifetime into a deadline, its clients' leases would be over at once.
 # proof: tests/planted/lease_by_the_forwarders_clock.patch
 name: slow_clock_of_another_node_ends_a_lease
-edition: 2
 duration: 5s
 cluster:
   nodes: 3
   keyspace: {linearizable: true}
   node_settings: [{nodes: n1, clock: {offset: -8s}}]
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: app, count: 6, application: lock, release: delifeq, ttl: 5s, hold: 200ms, keys: 1,
      think_time: 100ms}

@@ -4,7 +4,6 @@
 # - if (took <= least + own->rules.target.nanoseconds)
 # + if (false && took <= least + own->rules.target.nanoseconds)
 name: slow_keyspace_spares_a_local_one
-edition: 2
 duration: 23s
 cluster:
   nodes: 6

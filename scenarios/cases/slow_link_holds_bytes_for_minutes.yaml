@@ -4,7 +4,6 @@
 # - return world_last_arrival(run->world);
 # + return run->workload_end;
 name: slow_link_holds_bytes_for_minutes
-edition: 2
 duration: 7821831045ns
 converge_within: 246s
 seed_offset: 314604
@@ -27,12 +26,7 @@ cluster:
   store: {sync: always, sync_interval: 240ms, log_segment: 64KiB, memtable: 16KiB}
   node_settings:
     - {nodes: n2, clock: {offset: "400 days"}}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 18s, host_bandwidth: 0}
+network: {connection_timeout: 18s}
 disk:
   sync_latency: {low: 500us, high: 30ms}
   write_latency: {low: 10us, high: 4300us}

@@ -4,7 +4,6 @@
 # - take_off_distance(node, tickets, &tickets->members[at]);
 # +
 name: slow_links_look_like_overload
-edition: 2
 seed_offset: 9
 duration: 4s
 converge_within: 60s

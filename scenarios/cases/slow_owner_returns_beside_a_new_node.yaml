@@ -4,7 +4,6 @@
 # - longest == 0 ? timeout / 4 :
 # + false ? timeout / 4 :
 name: slow_owner_returns_beside_a_new_node
-edition: 2
 duration: 6870742826ns
 seed_offset: 843346
 cluster:

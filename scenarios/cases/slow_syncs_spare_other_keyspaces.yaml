@@ -4,7 +4,6 @@
 # - if (request->round.own_sync == OWN_SYNC_AWAITED && took
 # + if (false && took
 name: slow_syncs_spare_other_keyspaces
-edition: 2
 seed_offset: 1
 duration: 20s
 cluster: {nodes: 3, partitions: 64, keyspaces: [{name: slow, prefix: "s:", n: 3, r: 2, w: 2, dw: 2}]}

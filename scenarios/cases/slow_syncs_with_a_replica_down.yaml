@@ -7,7 +7,6 @@
 # - if (request->round.own_sync == OWN_SYNC_AWAITED && took
 # + if (false && took
 name: slow_syncs_with_a_replica_down
-edition: 2
 duration: 12s
 cluster: {nodes: 3, partitions: 64, keyspace: {n: 3, r: 2, w: 2, dw: 2}}
 disk: {sync_latency: 400ms}

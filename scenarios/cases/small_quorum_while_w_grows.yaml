@@ -3,7 +3,6 @@
 # proof: harness/judge/claims/claims_quorum.c
 # - version->has_full_quorum &= next_copies >= min_u32(side.keyspace->w, side.most);
 name: small_quorum_while_w_grows
-edition: 2
 duration: 1361865133ns
 converge_within: 330s
 seed_offset: 792806
@@ -45,12 +44,7 @@ cluster:
     cache: 4096
     block: 4096
     compression: none
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 24s, link: {latency: {low: 1950us}}, host_bandwidth: 0}
+network: {connection_timeout: 24s, link: {latency: {low: 1950us}}}
 disk:
   sector: 64
   write_latency: {low: 28us}

@@ -5,7 +5,6 @@
 # - removed_on_disk(injector, i)
 # + injector->history->nodes_removed
 name: snapshot_before_a_removal_is_synced
-edition: 2
 seed_offset: 924615
 duration: 1970ms
 converge_within: 192600ms
@@ -26,12 +25,7 @@ cluster:
   read_repair: false
   restart_after_halt: 100ms
   store: {sync: interval, sync_interval: 1s, log_segment: 16KiB, memtable: 8KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 460ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 460ms, link: {latency: {low: 300us}}}
 disk: {write_latency: {low: 10us, high: 13ms}, unsynced: lost}
 faults:
   - {at: 10ms, kind: leave, nodes: n1}

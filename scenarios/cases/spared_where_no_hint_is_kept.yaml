@@ -3,7 +3,6 @@
 # - keeps_hints = round->quorum.keyspace->config.sloppy &&
 # + keeps_hints =
 name: spared_where_no_hint_is_kept
-edition: 2
 duration: 2s
 converge_within: 5s
 cluster:
@@ -13,12 +12,6 @@ cluster:
   request_timeout: 800ms
   anti_entropy_interval: 0
   read_repair: false
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {count: 4, nodes: n3, keys: 1000, rate: 200, start: 500ms, stop: 1600ms, mix: {set: 1}}
 faults:

@@ -3,19 +3,12 @@
 # proof: engine/node/coordinator/write_round.c
 # - && node->config.handoff_interval.nanoseconds != 0
 name: spared_without_hints
-edition: 2
 duration: 2s
 cluster:
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: true, dw: 0}
   partitions: 1
   handoff_interval: 0
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {count: 8, nodes: n1, rate: 400, start: 500ms, keys: 100, mix: {set: 1}}
 faults:

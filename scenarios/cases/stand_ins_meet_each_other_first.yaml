@@ -4,7 +4,6 @@
 # - if (is_new) renew_note(holes);
 # +
 name: stand_ins_meet_each_other_first
-edition: 2
 duration: 4s
 cluster:
   nodes: 3

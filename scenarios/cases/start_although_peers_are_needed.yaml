@@ -7,18 +7,12 @@
 # - away == 0 || node_serves_all(node)
 # + true
 name: start_although_peers_are_needed
-edition: 2
 duration: 220ms
 cluster:
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
   reconnect_after: 50ms
-  partitions: 64
-  step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: before, count: 1, keys: 100}
   - {name: early, count: 1, keys: 100}
@@ -29,7 +23,7 @@ faults:
   - {at: 80ms, kind: crash, nodes: n1, for: 10ms}
   - {at: 82ms, kind: crash, nodes: "n2 n3", for: 137ms}
 expect: {figures: [{figure: reads_failed, clients: early, at_most: 0}]}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}

@@ -4,19 +4,9 @@
 # writes_refused of the run is 1, and at most 0 is expected
 # proof: tests/planted/start_does_not_wait_for_the_dead.patch
 name: start_does_not_wait_for_the_dead
-edition: 2
 duration: 70ms
 converge_within: 60s
-cluster:
-  nodes: 5
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 5, keyspace: {dw: 0}, forms_first: false}
 clients:
   - {name: early, count: 1}
 operations:

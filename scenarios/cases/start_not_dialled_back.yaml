@@ -6,18 +6,9 @@
 # - if (peer->phase == PEER_AWAY && node->phase == NODE_SERVING) dial
 # + if (false) dial
 name: start_not_dialled_back
-edition: 2
 duration: 22ms
 converge_within: 60s
-cluster:
-  nodes: 5
-  keyspace: {sloppy: false, dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
+cluster: {nodes: 5, keyspace: {sloppy: false, dw: 0}, partitions: 64, forms_first: false}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 clients:
   - {name: plain, count: 1, key_prefix: "plain:"}
@@ -29,7 +20,7 @@ faults:
   - {at: 6ms, kind: stop, nodes: n5, for: 5ms}
   - {at: 10ms, kind: stop, nodes: n3}
 expect: {figures: [{figure: writes_refused, at_most: 0}]}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: reads, at_least: 1}
   - {figure: flushes, at_least: 2}

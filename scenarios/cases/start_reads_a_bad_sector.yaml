@@ -2,7 +2,6 @@
 # proof: harness/judge/truth/uptime.c
 # - record->ready_since == UINT64_MAX ? TROUBLE_DELAY_MILLISECONDS_MAX :
 name: start_reads_a_bad_sector
-edition: 2
 duration: 2830ms
 converge_within: 190800ms
 seed_offset: 845318
@@ -21,12 +20,7 @@ cluster:
   scan: cluster
   restart_after_halt: 130ms
   store: {sync: always, sync_interval: 170ms, log_segment: 64KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 11s, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 11s, link: {latency: {low: 300us}}}
 disk:
   unsynced: lost
   read_latency: {low: 100us}

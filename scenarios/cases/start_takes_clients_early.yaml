@@ -6,7 +6,6 @@
 # - if (!is_late && !has_met_its_peers(node)) return false;
 # + (void)has_met_its_peers;
 name: start_takes_clients_early
-edition: 2
 duration: 23ms
 converge_within: 60s
 cluster:
@@ -14,13 +13,7 @@ cluster:
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
   reconnect_after: 1s
   store: {sync: always}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 clients:
   - {name: plain, count: 20, key_prefix: "plain:", keys: 2000}

@@ -3,7 +3,6 @@
 # - note_step(injector, node); injector->history
 # + (void)note_step; injector->history
 name: status_lags_two_secret_changes
-edition: 2
 duration: 2002ms
 converge_within: 191400ms
 seed_offset: 416823

@@ -6,28 +6,22 @@
 # - node->peers->members[member]->accepted != NULL)
 # + node->peers->members[member]->accepted == NULL)
 name: stop_ends_before_the_last_word
-edition: 2
 seed_offset: 6
-duration: 293ms
+duration: 593ms
 converge_within: 60s
 cluster:
   nodes: 5
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
   store: {sync: always}
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 10ms, high: 40ms}}, host_bandwidth: 0}
+network: {link: {latency: {low: 10ms, high: 40ms}}}
 disk: {sync_latency: {low: 500us}, read_latency: {low: 100us}, write_latency: {low: 50us}}
 clients:
   - {name: client, count: 1, keys: 2000}
 operations:
-  - {at: 100ms, client: client1, node: n4, put: k1200}
+  - {at: 400ms, client: client1, node: n4, put: k1200}
 faults:
-  - {at: 290ms, kind: stop, nodes: n5, for: 10ms}
+  - {at: 590ms, kind: stop, nodes: n5, for: 10ms}
 expect: {figures: [{figure: writes_in_doubt, at_most: 0}]}
 reaches:
   - {figure: reads, at_least: 1}

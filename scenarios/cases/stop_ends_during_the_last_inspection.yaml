@@ -4,7 +4,6 @@
 # - injector_watch(run->injector); } uint32_t key;
 # + } uint32_t key;
 name: stop_ends_during_the_last_inspection
-edition: 2
 duration: 17ms
 converge_within: 1s
 seed_offset: 921402
@@ -24,12 +23,7 @@ cluster:
   store: {sync: always, sync_interval: 23ms, log_segment: 16KiB}
   node_settings:
     - {nodes: n3, clock: {offset: -2m}}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 2700ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 2700ms, link: {latency: {low: 300us}}}
 clients:
   - {name: b, count: 1, key_prefix: "kw:", keys: 200}
 operations:

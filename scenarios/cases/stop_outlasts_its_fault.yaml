@@ -4,7 +4,6 @@
 # - history->truth.uptime->nodes[node].impaired_until + limit
 # + limit
 name: stop_outlasts_its_fault
-edition: 2
 seed_offset: 249117
 duration: 23491845us
 converge_within: 402s
@@ -24,12 +23,7 @@ cluster:
   read_repair: false
   restart_after_halt: 720ms
   store: {sync: always, sync_interval: 26ms, log_segment: 16KiB, memtable: 8KiB, table: 32KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 4600ms, link: {latency: {low: 280us}}, host_bandwidth: 0}
+network: {connection_timeout: 4600ms, link: {latency: {low: 280us}}}
 disk: {sync_latency: {low: 500us, high: 4200us}, unsynced: lost}
 clients:
   - {name: b, count: 1, timeout: 4200ms, keys: 20, context: none}

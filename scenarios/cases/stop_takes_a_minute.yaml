@@ -2,18 +2,8 @@
 # graceful_stop: n2 was asked to stop at 0.010000 s and still runs 7.001 s later
 # proof: tests/planted/stop_takes_a_minute.patch
 name: stop_takes_a_minute
-edition: 2
 duration: 11ms
-cluster:
-  nodes: 3
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, keyspace: {dw: 0}}
 clients:
   - {name: loyal, count: 1, key_prefix: "loyal:"}
 operations:

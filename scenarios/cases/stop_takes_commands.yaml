@@ -4,19 +4,9 @@
 # second write, which comes on a connection that is open already.
 # proof: tests/planted/stop_takes_commands.patch
 name: stop_takes_commands
-edition: 2
 duration: 2s
-cluster:
-  nodes: 3
-  store: {sync: always}
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+cluster: {nodes: 3, store: {sync: always}, keyspace: {dw: 0}}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 50ms}}
 clients: [{name: a, count: 2}]
 operations:

@@ -4,19 +4,8 @@
 # - completion = world_last_completion(injector->world, node)
 # + completion = world_now(injector->world)
 name: stop_waits_for_a_hung_write
-edition: 2
 duration: 2s
-cluster:
-  nodes: 3
-  request_timeout: 1s
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, request_timeout: 1s, keyspace: {dw: 0}}
 clients:
   - {count: 1, nodes: n1, rate: 50, stop: 500ms, mix: {set: 1}}
 faults:

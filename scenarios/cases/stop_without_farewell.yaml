@@ -5,19 +5,9 @@
 # proof: engine/node/stopping.c
 # - farewell_say(node);
 name: stop_without_farewell
-edition: 2
 duration: 2s
-cluster:
-  nodes: 2
-  keyspace: {n: 1, dw: 0}
-  store: {sync: always}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 20ms}}, host_bandwidth: 0}
+cluster: {nodes: 2, keyspace: {n: 1, dw: 0}, store: {sync: always}, partitions: 64}
+network: {link: {latency: {low: 20ms}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 clients: [{name: a}]
 operations:

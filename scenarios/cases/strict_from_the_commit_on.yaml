@@ -6,18 +6,8 @@
 # - !is_changing || node_set_includes(need->linked, members)
 # + true
 name: strict_from_the_commit_on
-edition: 2
 duration: 12s
-cluster:
-  nodes: 3
-  keyspace: {n: 3, r: 1, w: 3, sloppy: false, dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, keyspace: {n: 3, r: 1, w: 3, sloppy: false, dw: 0}}
 clients: [{name: client, nodes: n1, keys: 1}]
 operations:
   - {at: 500ms, client: client1, set: k0, reply: ok}

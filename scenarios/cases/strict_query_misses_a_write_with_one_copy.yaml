@@ -5,7 +5,6 @@
 # - replicas_heard(history, later)
 # + later->copies
 name: strict_query_misses_a_write_with_one_copy
-edition: 2
 duration: 32ms
 converge_within: 191400ms
 seed_offset: 867107
@@ -27,12 +26,7 @@ cluster:
   store: {sync: interval, sync_interval: 230ms, log_segment: 64KiB, memtable: 8KiB}
   node_settings:
     - {nodes: n1, clock: {offset: -25h}}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 61s, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 61s, link: {latency: {low: 300us}}}
 clients:
   - {name: a, count: 1, key_prefix: "ra:", request: {w: 1}}
 operations:

@@ -5,7 +5,6 @@
 # - READ_IS_DISPUTED && request->phase != REQUEST_ANSWERED
 # + READ_IS_DISPUTED && request->phase == REQUEST_COLLECTING
 name: strict_read_disputed_in_its_repair
-edition: 2
 duration: 17170868426ns
 converge_within: 327s
 seed_offset: 457324
@@ -26,12 +25,7 @@ cluster:
   restart_after_halt: 265ms
   store: {sync: never, sync_interval: 600ms, log_segment: 16KiB, memtable: 2KiB}
   scrub_interval: 6s
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 9s, link: {latency: {low: 7ms}}, host_bandwidth: 0}
+network: {connection_timeout: 9s, link: {latency: {low: 7ms}}}
 disk:
   unsynced: lost
   read_latency: {low: 100us}

@@ -4,7 +4,6 @@
 # - quorum->r + config->w > config->n
 # + false
 name: strict_read_in_move_with_local_w
-edition: 2
 duration: 1210ms
 converge_within: 6m
 seed_offset: 492651
@@ -38,11 +37,6 @@ cluster:
   restart_after_halt: 350ms
   store: {sync: interval, sync_interval: 33ms, log_segment: 16KiB}
   founders: 4
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 network:
   datacentres:
     - {from: east, to: west, link: {latency: {low: 2ms, high: 17ms}}}
@@ -51,7 +45,6 @@ network:
     messages:
       - kinds: "put put_reply write write_reply read read_reply"
         latency: {kind: exponential, mean: 35ms}
-  host_bandwidth: 0
 disk: {unsynced: lost, sync_latency: {low: 28ms}, read_latency: {low: 320us}}
 clients:
   - {name: flow, count: 1, key_prefix: "ly:f", keys: 200}

@@ -6,7 +6,6 @@
 # proof: engine/node/coordinator/coordinator_get.c
 # - spared_check_none(node, request);
 name: strict_read_needs_a_spared_replica
-edition: 2
 duration: 2s
 cluster:
   nodes: 3
@@ -14,12 +13,6 @@ cluster:
   partitions: 8
   request_timeout: 400ms
   gossip_interval: 120ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: readers, count: 100, nodes: n3, keys: 20, start: 900ms, stop: 1500ms,
      think_time: 5ms..100ms, mix: {get: 1}}

@@ -2,19 +2,13 @@
 # sync: always the read must wait for the sync, or the next read goes back (linearizability).
 # proof: tests/planted/read_strict_counts_unsynced.patch
 name: strict_read_of_an_unsynced_write
-edition: 2
 duration: 1100ms
 cluster:
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, dw: 2, sloppy: false, strict: true}
   partitions: 1
   store: {sync: always, log_segment: 16KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {unsynced: lost, sync_latency: {low: 20ms}, write_latency: {low: 50us}}
 clients:
   - {name: b, count: 3, context: none}

@@ -2,7 +2,6 @@
 # a write that a power loss can still take from both replicas (regular_reads).
 # proof: tests/planted/read_strict_counts_unsynced.patch
 name: strict_read_of_an_unsynced_write_with_w_1
-edition: 2
 duration: 87ms
 converge_within: 1s
 seed_offset: 220530
@@ -27,12 +26,7 @@ cluster:
     memtable: 8KiB
     table: 32KiB
     cache: 128KiB
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 1300ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 1300ms, link: {latency: {low: 300us}}}
 disk:
   unsynced: lost
   sync_latency: {low: 13600us}

@@ -3,7 +3,6 @@
 # proof: engine/node/coordinator/admission/standstill.c
 # - node->phase == NODE_RECOVERING ||
 name: suspended_during_recovery
-edition: 2
 seed_offset: 223803
 duration: 9513ms
 cluster:
@@ -27,15 +26,11 @@ cluster:
   ask_all: true
   restart_after_halt: 120ms
   store: {sync: interval, sync_interval: 460ms, log_segment: 64KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
   forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: a, count: 6, key_prefix: "fy:", keys: 20, context: fresh, half_close: true}
   - {name: b, count: 6, key_prefix: "fy:", keys: 20, context: last}
-network: {connection_timeout: 1300ms, host_bandwidth: 0}
+network: {connection_timeout: 1300ms}
 disk: {sync_latency: {low: 3300us}, unsynced: drawn, after_sync_error: forgets}
 operations:
   - {at: 22900us, client: a3, node: n1, set: "fy:0"}

@@ -7,7 +7,6 @@
 # - if (log->policy == STORE_SYNC_INTERVAL && log->sync_due.nanoseconds == UINT64_MAX)
 # + if (log->policy == STORE_SYNC_INTERVAL)
 name: sync_interval_begins_anew
-edition: 2
 duration: 3500200us
 converge_within: 60s
 cluster:
@@ -16,12 +15,6 @@ cluster:
   keyspace: {n: 1, r: 1, w: 1, dw: 0}
   store: {log_allocate: false, sync: interval, sync_interval: 800ms}
   request_timeout: 500ms
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 disk:
   read_latency: {low: 294400us}
   unsynced: lost
@@ -36,7 +29,7 @@ operations:
 faults:
   - {at: 3500ms, kind: crash, nodes: n1, for: 100ms, how: power}
 expect: {activity: off}
-network: {link: {latency: {low: 42400us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 42400us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: restarts, at_least: 1}

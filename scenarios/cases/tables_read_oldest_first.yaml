@@ -7,20 +7,9 @@
 # - return left->run > right->run;
 # + return left->run < right->run;
 name: tables_read_oldest_first
-edition: 2
 duration: 20ms
 converge_within: 30s
-cluster:
-  nodes: 1
-  store: {memtable: 512}
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 1, store: {memtable: 512}, keyspace: {dw: 0}}
 clients:
   - {name: causal, count: 1, key_prefix: "causal:"}
 operations:

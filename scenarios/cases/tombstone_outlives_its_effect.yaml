@@ -3,8 +3,7 @@
 # proof: harness/judge/ledger/ledger_losses.c
 # - keeps_dot ? was->copy_sequence :
 name: tombstone_outlives_its_effect
-edition: 2
-seed_offset: 518794
+seed_offset: 519346
 duration: 480ms
 converge_within: 209400ms
 cluster:

@@ -4,7 +4,6 @@
 # - (is_up || !node->takes_clients)
 # + (is_up || node != NULL)
 name: torn_logs_wait_for_no_dead_replica
-edition: 2
 duration: 4s
 cluster:
   nodes: 3

@@ -4,17 +4,9 @@
 # - bytes_start_with(reply->text, bytes_of_text("SIBLINGS"))
 # + false
 name: transaction_meets_siblings
-edition: 2
 duration: 4s
 cluster:
   keyspace: {n: 3, r: 2, w: 2, siblings: error, dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: user, keys: 1, context: none}
 operations:

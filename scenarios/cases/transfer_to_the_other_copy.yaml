@@ -2,7 +2,6 @@
 # copy, the loss of n2's disk takes both.
 # proof: tests/planted/transfer_to_the_other_copy.patch
 name: transfer_to_the_other_copy
-edition: 2
 seed_offset: 62
 duration: 5920653807ns
 converge_within: 120s
@@ -26,12 +25,7 @@ cluster:
     compression: none
     cache: 2048
     block: 2048
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 1499us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 1499us}}}
 clients:
   - {name: client, count: 12, timeout: 300ms, keys: 200}
 operations:

@@ -4,19 +4,12 @@
 # - id_map_get(&exchange_at(node, member)->brought, tree) != NULL
 # + false
 name: tree_is_fetched_whole_again
-edition: 2
 duration: 6s
 cluster:
   nodes: 2
   keyspace: {n: 2, r: 1, w: 1, sloppy: false, dw: 0}
   partitions: 1
   anti_entropy_interval: 200ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: filler, count: 1, nodes: n2, rate: 400, stop: 1s, keys: 300, distribution: sequential,
      mix: {set: 1}}

@@ -2,7 +2,6 @@
 # report what they have lost by the present map.
 # proof: mark loss_reported
 name: two_disks_are_lost_after_a_change_of_racks
-edition: 2
 duration: 6s
 cluster:
   nodes: 6

@@ -4,7 +4,6 @@
 # - note_astray(claims, stored, changes);
 # + ;
 name: two_old_disks_take_a_write
-edition: 2
 duration: 1809200us
 converge_within: 8m
 cluster:
@@ -27,12 +26,7 @@ cluster:
       sloppy: false
       strict: false
       siblings: winner
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk:
   write_latency: {low: 50us}
   unsynced: lost

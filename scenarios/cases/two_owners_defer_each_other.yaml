@@ -4,7 +4,6 @@
 # + prng_between
 name: two_owners_defer_each_other
 seed_offset: 372543
-edition: 2
 duration: 5s
 cluster:
   nodes: 5

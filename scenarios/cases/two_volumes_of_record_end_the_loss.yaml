@@ -4,7 +4,6 @@
 # - has_all_votes ? ~by_consensus
 # + has_all_votes ? by_consensus
 name: two_volumes_of_record_end_the_loss
-edition: 2
 duration: 4s
 cluster:
   nodes: 3

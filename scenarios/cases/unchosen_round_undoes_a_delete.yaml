@@ -7,7 +7,6 @@
 # - state->is_down && !map->is_joint && map_changes_mode(map)
 # + false
 name: unchosen_round_undoes_a_delete
-edition: 2
 duration: 16s
 cluster:
   nodes: 5
@@ -18,12 +17,7 @@ cluster:
   gossip_interval: 100ms
   anti_entropy_interval: 5s
   keyspace: {linearizable: true}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: 1ms}, host_bandwidth: 0}
+network: {link: {latency: 1ms}}
 clients: [{name: user, count: 1, keys: 1}]
 operations:
   - {at: 500ms, client: user1, node: n1, set: k0}

@@ -4,7 +4,6 @@
 # - are_well = link->spell.condition == CONDITION_WELL
 # + are_well = link->spell.condition >= CONDITION_AILING
 name: update_shed_over_a_bad_link
-edition: 2
 seed_offset: 1405
 duration: 3900ms
 converge_within: 180s

@@ -3,7 +3,6 @@
 # - (quorum_to_forward(quorum) & quorum->readers) == 0
 # + false
 name: update_through_a_new_centre
-edition: 2
 duration: 1511500us
 converge_within: 4m
 cluster:
@@ -21,16 +20,10 @@ cluster:
     - {nodes: "n1 n2 n3", datacentre: east}
     - {nodes: "n4 n5", datacentre: west}
   store: {log_segment: 64KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 network:
   link: {latency: {low: 300us}}
   datacentres:
     - {from: east, to: west, link: {latency: {kind: uniform, low: 8ms, high: 12ms}}}
-  host_bandwidth: 0
 clients:
   - {name: flow, count: 1, key_prefix: kf}
 operations:

@@ -4,7 +4,6 @@
 # - version == 0 || has_just_founded
 # + version == 0
 name: upgrade_before_the_first_start_ends
-edition: 2
 duration: 30ms
 converge_within: 33m
 cluster:

@@ -3,7 +3,6 @@
 # proof: harness/judge/ledger/ledger_losses.c
 # - && collected->at >= fate->spares
 name: value_returns_after_three_restores
-edition: 2
 duration: 37804446029ns
 converge_within: 246s
 seed_offset: 922203
@@ -31,12 +30,7 @@ cluster:
     block: 128
   node_settings:
     - {nodes: n2, step_cost: {low: 5us, high: 660us}}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 2600ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 2600ms, link: {latency: {low: 300us}}}
 disk:
   sector: 64
   read_latency: {low: 100us}

@@ -2,7 +2,6 @@
 # The others cannot know which program it will start with.
 # proof: tests/planted/version_raised_past_unlinked.patch
 name: version_raised_past_unlinked
-edition: 2
 duration: 6s
 cluster:
   nodes: 3

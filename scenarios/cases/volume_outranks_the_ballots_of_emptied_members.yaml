@@ -4,7 +4,6 @@
 # - timestamp_later(claims->most_promised, claims->most_minted);
 # + claims->most_promised;
 name: volume_outranks_the_ballots_of_emptied_members
-edition: 2
 duration: 511ms
 converge_within: 8m
 seed_offset: 442862

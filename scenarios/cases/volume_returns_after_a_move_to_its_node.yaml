@@ -2,7 +2,6 @@
 # map in which n5 has no such key, so n5 must fetch the new map before it decides what is lost.
 # proof: mark loss_reported
 name: volume_returns_after_a_move_to_its_node
-edition: 2
 duration: 1950ms
 converge_within: 120s
 cluster:

@@ -4,7 +4,6 @@
 # - || holes->ignores_others)
 # + || holes->was_confirmed)
 name: volume_returns_after_its_stand_in_has_voted
-edition: 2
 duration: 5s
 cluster:
   nodes: 3

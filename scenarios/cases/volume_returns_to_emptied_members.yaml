@@ -4,7 +4,6 @@
 # - claims->has_former_disk = true;
 # + claims->has_former_disk = false;
 name: volume_returns_to_emptied_members
-edition: 2
 duration: 1664ms
 converge_within: 201s
 seed_offset: 374988

@@ -4,7 +4,6 @@
 # - changed += !is_repeated
 # + changed++
 name: vote_on_a_disk_slower_than_the_retry
-edition: 2
 duration: 10ms
 converge_within: 33m
 cluster:
@@ -16,15 +15,11 @@ cluster:
   node_settings:
     - {nodes: n1, disk: {sync_latency: {low: 900ms, high: 1100ms}, unsynced: lost}}
   store: {sync: never, log_segment: 64KiB, memtable: 256, cache: 256, block: 256}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
   forms_first: false
-  limits: {repair_rate: 64MiB}
 faults:
   - {at: 2ms, kind: keyspaces, cluster: {}}
 expect: {activity: off}
 disk: {write_latency: {low: 3600us}, sync_latency: {low: 80us}, read_latency: {low: 96us}}
-network: {link: {latency: {low: 19600us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 19600us}}}
 reaches:
   - {figure: flushes, at_least: 1}

@@ -10,7 +10,6 @@
 # + ;
 name: window_stays_narrow_after_a_fault
 seed_offset: 863565
-edition: 2
 duration: 8s
 cluster:
   partitions: 64

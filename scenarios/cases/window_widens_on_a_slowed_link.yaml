@@ -4,7 +4,6 @@
 # + ;
 name: window_widens_on_a_slowed_link
 seed_offset: 7
-edition: 2
 duration: 8s
 cluster: {nodes: 3, partitions: 8, request_timeout: 2s, keyspace: {n: 3, linearizable: false}}
 clients:

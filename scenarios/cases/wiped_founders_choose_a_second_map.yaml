@@ -5,7 +5,6 @@
 # - return take_foreign_promise(agreement, from, message);
 # + return false;
 name: wiped_founders_choose_a_second_map
-edition: 2
 duration: 10173111503ns
 converge_within: 5m
 seed_offset: 189670
@@ -36,12 +35,7 @@ cluster:
     block: 4096
   node_settings:
     - {nodes: n2, weight: 8}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 440ms, host_bandwidth: 0}
+network: {connection_timeout: 440ms}
 disk: {unsynced: lost}
 clients:
   - {name: a, count: 6, key_prefix: "bg:", keys: 20, context: fresh}

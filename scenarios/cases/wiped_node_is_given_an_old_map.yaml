@@ -3,19 +3,12 @@
 # proof: engine/node/peers/gate.c
 # - && !has_unchecked_map(node)
 name: wiped_node_is_given_an_old_map
-edition: 2
 duration: 16s
 cluster:
   nodes: 2
   founders: 1
   partitions: 4
   keyspace: {n: 2, r: 2, w: 2, dw: 2, sloppy: false}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {count: 1, nodes: n1, start: 6s, rate: 20, keys: 10, mix: {set: 1, get: 3}}
 faults:

@@ -3,7 +3,6 @@
 # proof: engine/node/peers/gate.c
 # - && !has_unchecked_map(node)
 name: wiped_sole_replica_goes_by_the_first_map
-edition: 2
 duration: 9s
 converge_within: 222s
 cluster:
@@ -19,11 +18,6 @@ cluster:
   handoff_interval: 400ms
   restart_after_halt: 1s
   store: {sync: always, log_segment: 16KiB, compression: none}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: a, count: 1}
   - {name: flow, count: 3, key_prefix: kf, keys: 200}
@@ -43,7 +37,7 @@ disk:
   read_latency: {low: 100us}
   write_latency: {low: 50us}
   unsynced: lost
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads_failed, at_least: 1}

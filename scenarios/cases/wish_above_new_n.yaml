@@ -6,7 +6,6 @@
 # - quorum_shrink(quorum);
 # + quorum->w = quorum->n;
 name: wish_above_new_n
-edition: 2
 duration: 2331ms
 converge_within: 120s
 cluster:
@@ -22,12 +21,7 @@ cluster:
   anti_entropy_interval: 921ms
   read_repair: false
   store: {sync: interval, sync_interval: 500ms}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 5ms}}, host_bandwidth: 0}
+network: {link: {latency: {low: 5ms}}}
 clients:
   - {name: durable, count: 1, key_prefix: "d:", context: none, request: {dw: 3}}
 operations:

@@ -4,7 +4,6 @@
 # - truth_note_unsettled(history, node, now);
 # +
 name: witness_loses_power_in_its_first_moments
-edition: 2
 duration: 703ms
 converge_within: 4m
 seed_offset: 843617

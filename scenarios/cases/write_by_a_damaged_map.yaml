@@ -3,7 +3,6 @@
 # proof: engine/node/peers/gate.c
 # - && !has_unchecked_map(node)
 name: write_by_a_damaged_map
-edition: 2
 duration: 2169ms
 converge_within: 200760ms
 seed_offset: 15
@@ -22,12 +21,7 @@ cluster:
   anti_entropy_interval: 346ms
   read_repair: true
   store: {sync: always, memtable: 16KiB, log_segment: 16KiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {link: {latency: {low: 40ms}}, host_bandwidth: 0}
+network: {link: {latency: {low: 40ms}}}
 disk:
   read_latency: {low: 100us}
   sync_latency: {low: 1ms}

@@ -5,20 +5,9 @@
 # superseded it
 # proof: tests/planted/write_doubt_called_done.patch
 name: write_doubt_called_done
-edition: 2
 duration: 589ms
 converge_within: 60s
-cluster:
-  nodes: 2
-  request_timeout: 300ms
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 2, request_timeout: 300ms, keyspace: {dw: 0}}
 clients:
   - {name: copies, count: 1, key_prefix: "copies:", context: last}
 operations:

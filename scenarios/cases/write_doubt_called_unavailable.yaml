@@ -6,20 +6,9 @@
 # proof: engine/node/coordinator/write_round.c
 # - has_changed ? OPERATION_IN_DOUBT :
 name: write_doubt_called_unavailable
-edition: 2
 duration: 10710ms
 converge_within: 60s
-cluster:
-  nodes: 4
-  request_timeout: 500ms
-  limits: {hints: 4KiB, repair_rate: 64MiB}
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {host_bandwidth: 0}
+cluster: {nodes: 4, request_timeout: 500ms, limits: {hints: 4KiB}, keyspace: {dw: 0}}
 clients:
   - {name: left, count: 1, context: last}
 operations:

@@ -4,7 +4,6 @@
 # - .may_restamp = write_order_may_restamp(node, request)
 # + .may_restamp = true
 name: write_hedged_too_early
-edition: 2
 duration: 300ms
 cluster:
   nodes: 4
@@ -12,12 +11,6 @@ cluster:
   request_timeout: 200ms
   keyspace: {sloppy: false, dw: 0}
   partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients: [{name: client, count: 1}]
 operations:
   - {at: 100ms, client: client1, node: n4, set: k7}

@@ -5,7 +5,6 @@
 # the same, n2 holds the same, n1 holds something else
 # proof: tests/planted/write_last_owner_left_out.patch
 name: write_last_owner_left_out
-edition: 2
 duration: 13ms
 converge_within: 2s
 cluster:
@@ -14,18 +13,12 @@ cluster:
   read_repair: false
   handoff_interval: 0
   anti_entropy_interval: 0
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - {name: causal, count: 1}
 operations:
   - {at: 10ms, client: causal1, node: n4, put: k0}
 expect: {convergence: off, figures: []}
-network: {link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

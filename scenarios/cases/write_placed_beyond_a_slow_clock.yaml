@@ -4,7 +4,6 @@
 # proof: harness/judge/truth/causality.c
 # - lead <= day &&
 name: write_placed_beyond_a_slow_clock
-edition: 2
 duration: 386494865ns
 converge_within: 1s
 seed_offset: 778806
@@ -34,12 +33,7 @@ cluster:
     block: 2048
   node_settings:
     - {nodes: n3, clock: {offset: "-400 days"}}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 5700ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 5700ms, link: {latency: {low: 300us}}}
 disk:
   unsynced: lost
   read_latency: {low: 100us}

@@ -4,20 +4,9 @@
 # figures: availability_in_faults_permille of owners_write is 1000, and at most 400 is expected
 # proof: tests/planted/write_pw_ignored.patch
 name: write_pw_ignored
-edition: 2
 duration: 420ms
 converge_within: 60s
-cluster:
-  nodes: 3
-  request_timeout: 400ms
-  keyspace: {dw: 0}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 3, request_timeout: 400ms, keyspace: {dw: 0}}
 clients:
   - {name: owners_write, count: 1, key_prefix: "w:", context: last, request: {pw: 3}}
   - {name: anybody_writes, count: 1, key_prefix: "a:"}

@@ -5,7 +5,7 @@
 # + false
 name: write_times_out_behind_flushes
 seed_offset: 450813
-duration: 300ms
+duration: 1300ms
 converge_within: 1s
 cluster:
   nodes: 3
@@ -44,18 +44,18 @@ clients:
   - {name: a, count: 3, timeout: 2800ms, key_prefix: "kp:"}
   - {name: b, count: 5, key_prefix: "kp:", keys: 20, context: fresh}
 operations:
-  - {at: 0, client: b1, set: "kp:0"}
-  - {at: 0, client: b2, set: "kp:1"}
-  - {at: 0, client: b3, set: "kp:1"}
-  - {at: 0, client: b4, set: "kp:0", size: 2048}
-  - {at: 0, client: a3, node: n2, set: "kp:0", size: 100}
-  - {at: 0, client: b1, node: n2, set: "kp:2", size: 4096}
-  - {at: 0, client: b5, node: n2, set: "kp:1", size: 4096}
-  - {at: 0, client: b2, node: n2, set: "kp:2", size: 2048}
-  - {at: 0, client: a2, node: n2, set: "kp:0", size: 4096}
-  - {at: 100ms, client: a1, node: n2, remove: "kp:1"}
+  - {at: 1s, client: b1, set: "kp:0"}
+  - {at: 1s, client: b2, set: "kp:1"}
+  - {at: 1s, client: b3, set: "kp:1"}
+  - {at: 1s, client: b4, set: "kp:0", size: 2048}
+  - {at: 1s, client: a3, node: n2, set: "kp:0", size: 100}
+  - {at: 1s, client: b1, node: n2, set: "kp:2", size: 4096}
+  - {at: 1s, client: b5, node: n2, set: "kp:1", size: 4096}
+  - {at: 1s, client: b2, node: n2, set: "kp:2", size: 2048}
+  - {at: 1s, client: a2, node: n2, set: "kp:0", size: 4096}
+  - {at: 1100ms, client: a1, node: n2, remove: "kp:1"}
 faults:
-  - {at: 100ms, kind: backup, nodes: n2}
+  - {at: 1100ms, kind: backup, nodes: n2}
 expect:
   convergence: off
   activity: off

@@ -4,19 +4,12 @@
 # - instant_before(peer->dialled->opened_at, accepted->opened_at)
 # + false
 name: write_to_all_in_a_new_cluster
-edition: 2
 duration: 1s
 cluster:
   nodes: 2
   keyspace: {n: 2, r: 2, w: 2, dw: 0}
   partitions: 1
   reconnect_after: 20ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 disk: {sync_latency: {low: 20ms}}
 clients:
   - {name: client, count: 1}

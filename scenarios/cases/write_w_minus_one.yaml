@@ -5,7 +5,6 @@
 # writer had not seen it, is there alone
 # proof: tests/planted/write_w_minus_one.patch
 name: write_w_minus_one
-edition: 2
 duration: 116ms
 converge_within: 60s
 cluster:
@@ -17,13 +16,7 @@ cluster:
   request_timeout: 300ms
   anti_entropy_interval: 1s
   handoff_interval: 500ms
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 10s, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 10s, link: {latency: {low: 300us}}}
 clients:
   - {name: copies, count: 2, key_prefix: "copies:"}
 operations:

@@ -4,7 +4,6 @@
 # - if (excess >= most)
 # + if (false)
 name: writes_outrun_flushes
-edition: 2
 duration: 241ms
 converge_within: 1s
 seed_offset: 451226
@@ -29,12 +28,7 @@ cluster:
     table: 4KiB
     block: 1KiB
     cache: 1KiB
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 4800ms, link: {latency: {low: 440us}}, host_bandwidth: 0}
+network: {connection_timeout: 4800ms, link: {latency: {low: 440us}}}
 disk:
   sync_latency: {low: 18ms}
   unsynced: drawn

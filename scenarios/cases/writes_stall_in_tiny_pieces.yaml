@@ -4,7 +4,6 @@
 # - /* Small pieces need small slices: a simulated thread takes the time for all that it may do. */
 # - if (slice / 2 > store->work->sweep.piece_bytes) slice = 2 * store->work->sweep.piece_bytes;
 name: writes_stall_in_tiny_pieces
-edition: 2
 seed_offset: 92202
 duration: 8200ms
 converge_within: 474s
@@ -45,16 +44,12 @@ cluster:
     cache: 1KiB
   node_settings:
     - {nodes: n3, clock: {offset: 2s}}
-  limits: {pipeline: 1024, repair_rate: 64MiB}
+  limits: {pipeline: 1024}
   reconnect_after: 39ms
   fixed_limits: {compaction_piece: 1KiB, manifest: 1KiB}
   auto_commit_after: 120ms
   founders: 3
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {connection_timeout: 390ms, link: {latency: {low: 4400us}}, host_bandwidth: 0}
+network: {connection_timeout: 390ms, link: {latency: {low: 4400us}}}
 disk: {unsynced: drawn}
 clients:
   - {name: a, count: 3, timeout: 46ms, key_prefix: "hg:", keys: 200, context: fresh}

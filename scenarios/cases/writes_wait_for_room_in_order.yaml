@@ -3,20 +3,12 @@
 # proof: engine/node/node_switch.c
 # - if (queue->count > before) replica_keep_place(node, room, waiter);
 name: writes_wait_for_room_in_order
-edition: 2
 duration: 3s
 cluster:
   nodes: 1
   keyspace: {n: 1, r: 1, w: 1, dw: 0}
   request_timeout: 3s
   store: {memtable: 2KiB, table: 1KiB, block: 256}
-  partitions: 64
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 disk: {sync_latency: {low: 30ms}, write_latency: {low: 20ms}}
 clients:
   - {name: filler, count: 5, key_prefix: "f:"}

@@ -3,7 +3,6 @@
 # - later &= goes_elsewhere(quorum) ? ~0U : quorum_to_forward(quorum);
 # +
 name: wrong_clock_while_consensus_begins
-edition: 2
 duration: 903ms
 converge_within: 336s
 seed_offset: 291032

@@ -4,7 +4,6 @@
 # - version->is_hidden &&
 # + false &&
 name: wrong_tree_gets_a_sibling
-edition: 2
 duration: 3069236734ns
 converge_within: 206400ms
 seed_offset: 285594
@@ -44,12 +43,7 @@ cluster:
     compression: none
   node_settings:
     - {nodes: n2, step_cost: {low: 5us, high: 1500us}}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 390ms, link: {latency: {low: 3800us}}, host_bandwidth: 0}
+network: {connection_timeout: 390ms, link: {latency: {low: 3800us}}}
 clients:
   - {name: a, count: 3, key_prefix: "wr:", keys: 30, context: none}
   - {name: b, count: 3, key_prefix: "wr:", keys: 30, context: none}

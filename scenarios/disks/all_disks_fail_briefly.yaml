@@ -1,6 +1,5 @@
 name: all_disks_fail_briefly
 proves: when every disk refuses reads for a while, no data is given up
-edition: 2
 duration: 7s
 cluster:
   nodes: 3

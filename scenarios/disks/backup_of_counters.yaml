@@ -2,7 +2,6 @@
 # update. The replicas still differ when the first backup is taken, so only the join of their
 # copies has every increment and the latest deadline.
 name: backup_of_counters
-edition: 2
 proves: a backup holds the increments and deadlines that were acknowledged before it began
 duration: 5s
 converge_within: 120s

@@ -2,7 +2,6 @@
 # are taken while hints are delivered after an outage, while tombstones are collected, and while
 # small memtables are flushed and compacted. A pause puts time between the members' checkpoints.
 name: backup_under_load
-edition: 2
 proves: a backup of a serving cluster holds what was acknowledged before it began
 duration: 10s
 converge_within: 60s

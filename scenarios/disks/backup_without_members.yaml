@@ -2,7 +2,6 @@
 # does not mark. With one member down it marks none. Then two members are cut off, take writes as
 # replica and fallback, and go down. Last, one of two such members comes back without its copies.
 name: backup_without_members
-edition: 2
 proves: a backup with members down holds what was acknowledged, or marks the partition
 duration: 16s
 converge_within: 60s

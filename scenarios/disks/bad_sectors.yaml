@@ -2,7 +2,6 @@
 # table, in a log that is read after a crash, or in the manifest. It serves everything else, and
 # gets the missing part back from the other replicas.
 name: bad_sectors
-edition: 1 # The bound below is for the quicker disks of this edition.
 proves: a place that cannot be read is set aside, and healed from the other replicas
 duration: 16s
 converge_within: 90s

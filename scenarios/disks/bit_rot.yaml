@@ -2,7 +2,6 @@
 # no acknowledged write: the node finds the damage, reports it, sets it aside, heals it from the
 # other replicas, and goes on.
 name: bit_rot
-edition: 2
 proves: rotten bits are found, and healed from the other replicas
 duration: 16s
 converge_within: 90s

@@ -2,7 +2,6 @@
 # cleanly, starts, writes on, and then loses power with what it wrote. The disk then shows the clean
 # end, unless the start itself was made durable.
 name: clean_stop_dots
-edition: 2
 proves: no dot is given twice after a clean stop that is followed by a crash
 duration: 12s
 converge_within: 60s

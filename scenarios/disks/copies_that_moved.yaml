@@ -4,7 +4,6 @@
 # What happens: n3 takes writes alone. n1 compares itself with n2; then n2 gets the writes from n3,
 # whose disk is lost; then n1 compares itself with n3; then n1 meets n2.
 name: copies_that_moved
-edition: 2
 proves: a write that outlives the disk it came from is not taken for superseded
 duration: 51s                  # two rounds of exchanges after the last fault
 converge_within: 90s

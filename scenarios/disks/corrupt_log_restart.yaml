@@ -2,7 +2,6 @@
 # back from the others: its reads do not count before, and it gives no dot a second time although it
 # has forgotten some that it gave.
 name: corrupt_log_restart
-edition: 2
 proves: a damaged log costs nothing that others have, and gives no dot twice
 duration: 14s
 converge_within: 60s

@@ -1,7 +1,6 @@
 # Proves that a node whose manifest cannot be read sets aside what it had, begins anew, and gets
 # everything back from the others. What was closed cleanly gives no dot a second time either.
 name: corrupt_manifest_restart
-edition: 2
 proves: a node without a manifest gets everything back, and gives no dot twice
 duration: 14s
 converge_within: 60s

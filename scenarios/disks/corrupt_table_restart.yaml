@@ -1,7 +1,6 @@
 # Proves that a node starts although tables of it cannot be opened, and that what they held comes
 # back from the others by trees alone: handoff and read repair are off, and no client reads.
 name: corrupt_table_restart
-edition: 2
 proves: tables that cannot be opened are healed by Merkle trees alone
 duration: 12s
 converge_within: 60s

@@ -3,7 +3,6 @@
 # write would take away from the other owners what only they still hold. Clients write without
 # having read, so nothing else takes anything away.
 name: damaged_dots
-edition: 2
 proves: the next write of a node that lost keys while it ran removes nothing that the others still hold
 duration: 12s
 converge_within: 60s

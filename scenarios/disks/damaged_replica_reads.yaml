@@ -3,7 +3,6 @@
 # know nothing together of some keys, and must say so instead of answering. No other repair helps,
 # and the damaged one cannot heal before the third is back.
 name: damaged_replica_reads
-edition: 2
 proves: a damaged replica counts towards no read of what it may have lost
 duration: 14s
 converge_within: 60s

@@ -1,7 +1,6 @@
 # Writes fill all disks. Then most keys are deleted, and new keys must find room again, although no
 # disk ever has the space to merge its levels. Tombstones are never collected here.
 name: deletes_on_full_disks
-edition: 2
 proves: full disks take deletes, and get their space back
 duration: 14s
 converge_within: 180s

@@ -3,7 +3,6 @@
 # takes writes again by itself soon after there is space, however long there was none. There is one
 # copy only, so that no other replica makes up for it.
 name: disk_full
-edition: 2
 proves: a full disk answers reads, refuses writes, loses nothing, and goes on when there is space
 duration: 17s
 converge_within: 60s

@@ -2,7 +2,6 @@
 # empty disk brings a new actor, and the key is written all the time, so that nobody can forget the
 # old ones. They would fill its version vector: then no replica could take in what another has.
 name: disk_lost_often
-edition: 2
 proves: a key does not fill up with the actors of lost disks
 duration: 150s
 converge_within: 60s

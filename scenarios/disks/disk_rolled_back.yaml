@@ -3,7 +3,6 @@
 # that it is old; only the others remember the later life. Plain SETs carry no context, so a counter
 # that began again would be taken by the others for a write that they know.
 name: disk_rolled_back
-edition: 2
 proves: an old copy of a disk gives no dot twice
 duration: 12s
 converge_within: 90s

@@ -2,7 +2,6 @@
 # the node draws a new actor at once. It must still hear from the others that its disk is an old
 # copy, and count towards no read before it has compared what it has.
 name: disk_rolled_back_after_a_crash
-edition: 2
 proves: reads do not count a node whose disk is an old copy that was never closed
 duration: 10s
 converge_within: 90s

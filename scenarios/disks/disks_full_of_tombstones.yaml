@@ -6,7 +6,6 @@
 # any. A session that is refused for that reason is repeated after 2 s, and the watermark needs two
 # more rounds. GC of the rest takes up to 4 s.
 name: disks_full_of_tombstones
-edition: 2
 proves: disks that are full of tombstones take the writes that they have missed, and free themselves
 duration: 19s
 cluster:

@@ -3,7 +3,6 @@
 # disks are put back, and then have everything they promised. Clients go on with the others
 # meanwhile.
 name: disks_swapped
-edition: 2
 proves: a node refuses the disk of another
 duration: 14s
 converge_within: 60s

@@ -2,7 +2,6 @@
 # is on that many disks, so that a power loss of all nodes at once takes none of them, although
 # their disks take long to sync. One group asks for one disk, one for all.
 name: durable_writes
-edition: 2
 proves: what was acknowledged with DW survives a power loss of every node
 duration: 12s
 converge_within: 60s

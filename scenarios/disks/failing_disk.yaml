@@ -3,7 +3,6 @@
 # afterwards takes nothing that it had acknowledged. There is one copy only, so that no other
 # replica makes up for it.
 name: failing_disk
-edition: 2
 proves: nothing is acknowledged that a failing disk did not take
 duration: 16s
 converge_within: 60s

@@ -2,7 +2,6 @@
 # doubt is made durable anew before anything more is acknowledged, so that power losses in between
 # take nothing, and no node halts. There is one copy only, so that no other replica makes up for it.
 name: failing_syncs
-edition: 2
 proves: a sync that fails now and then loses no write and ends no node
 duration: 14s
 converge_within: 60s

@@ -1,6 +1,5 @@
 # Three disks fill up one after the other, so they differ and keep hints. Then three nodes join.
 name: full_cluster_grows
-edition: 1
 proves: a join ends without space on the old replicas, and gives them space
 duration: 70s
 cluster:

@@ -1,6 +1,5 @@
 # Three full nodes keep hints for each other. Two of them are replaced by larger ones.
 name: full_cluster_is_replaced
-edition: 1
 proves: full nodes hand their data and their hints over
 duration: 70s
 cluster:

@@ -1,7 +1,6 @@
 # After a start, a read of a linearizable key stores its value again. Full disks have no room for
 # that, and must answer every read all the same, also of keys that owners have competed for.
 name: full_cluster_restarts
-edition: 2
 proves: a full cluster answers linearizable reads after a restart
 duration: 12s
 cluster:

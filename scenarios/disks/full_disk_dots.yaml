@@ -2,7 +2,6 @@
 # its own log never took. All processes are killed before there is space again, so that no node
 # remembers the write, and the very same few keys are written on at once.
 name: full_disk_dots
-edition: 2
 proves: a node whose full disk never took what others have gives no dot twice
 duration: 10s
 converge_within: 60s

@@ -4,7 +4,6 @@
 # meanwhile, so that no node remembers, and the same few keys are written on at once. A stop waits
 # for space, but no longer than for a request: with some seeds there is none in time.
 name: full_disk_stop
-edition: 2
 proves: a life that a full disk never took note of leaves no actor to the next one
 duration: 10s
 converge_within: 60s

@@ -1,7 +1,6 @@
 # n3 fills first, so the others keep more hints for it than its reserve could take. Then they fill
 # too, and one of them is replaced. Deletes keep tombstone GC at work meanwhile.
 name: full_fallback_leaves
-edition: 2
 proves: a node can leave although neither it nor the replicas have space for its hints
 duration: 50s
 cluster:

@@ -1,6 +1,5 @@
 # The only node is full, and a second one joins.
 name: full_node_gets_company
-edition: 1
 proves: the only replica hands keys over without space of its own
 duration: 70s
 cluster:

@@ -2,7 +2,6 @@
 # space hands it on to another, a fallback takes it with a hint for the full one, and when there is
 # space the hint brings it there. Anti-entropy and read repair are off, so that nothing else does.
 name: full_replicas
-edition: 2
 proves: replicas with a full disk fail no write, and get by hints what they missed
 duration: 15s
 converge_within: 60s

@@ -3,7 +3,6 @@
 # that is older than the interval. Its segments are not allocated in advance: the first sync of each
 # must take its name along.
 name: interval_sync
-edition: 2
 proves: a kill loses nothing, and a power loss only what is younger than the interval
 duration: 12s
 converge_within: 60s

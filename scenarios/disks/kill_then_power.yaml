@@ -3,7 +3,6 @@
 # it ran. When it is started again, it syncs that too. A node that has stopped gracefully loses
 # nothing.
 name: kill_then_power
-edition: 2
 proves: a loss of power after a kill takes the last interval at most, and after a graceful stop nothing
 duration: 12s
 converge_within: 60s

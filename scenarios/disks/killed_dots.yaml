@@ -2,7 +2,6 @@
 # actor, and writes the very same few keys on at once. Its disk is slow, so that at any moment some
 # of what it has minted is not in its log yet.
 name: killed_dots
-edition: 2
 proves: a killed process has lost nothing that others have seen, and gives no dot twice
 duration: 12s
 converge_within: 60s

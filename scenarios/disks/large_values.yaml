@@ -1,7 +1,6 @@
 # Large values are written over until their garbage is collected, while nodes lose their power, the
 # disk of one rots, and a backup is taken. Every value that is lost comes back from the replicas.
 name: large_values
-edition: 2
 proves: values in value tables survive garbage collection, crashes, rot and a backup
 duration: 6s
 converge_within: 120s

@@ -1,6 +1,5 @@
 # The first owner of a third of the keys is full.
 name: linearizable_keys_of_a_full_owner
-edition: 1
 proves: the other two replicas serve its keys at their usual speed
 duration: 40s
 cluster:

@@ -1,6 +1,5 @@
 # All disks are full, and writes of some linearizable keys are refused.
 name: linearizable_reads_on_full_disks
-edition: 2
 proves: a refused write leaves its key readable
 duration: 50s
 cluster:

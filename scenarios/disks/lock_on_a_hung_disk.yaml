@@ -1,6 +1,5 @@
 # The only linearizable key is used seldom, and the disk of its owner stops syncing.
 name: lock_on_a_hung_disk
-edition: 1
 proves: a node passes updates on when its own disk does not answer
 duration: 70s
 converge_within: 600s

@@ -2,7 +2,6 @@ name: locks_on_two_lost_disks
 proves: >
   When the only two replicas with a lock lose their disks, the key gives an error until the operator
   accepts the loss. After that it is linearizable again.
-edition: 2
 duration: 9s
 cluster: {nodes: 3, partitions: 4, request_timeout: 500ms, keyspace: {linearizable: true}}
 clients:

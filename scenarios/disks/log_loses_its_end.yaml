@@ -2,7 +2,6 @@ name: log_loses_its_end
 proves: >
   A replica whose log has lost its last votes notices that. Together with a replica that was away,
   it grants no lock a second time.
-edition: 2
 duration: 6s
 cluster: {nodes: 3, partitions: 4, keyspace: {linearizable: true}}
 clients:

@@ -2,7 +2,6 @@
 # ask for. What a single disk held is gone with it, and the oracles excuse that. The node goes on
 # with the empty disk.
 name: lone_disk_lost
-edition: 2
 proves: an acknowledgement stands for no more copies than there are machines
 duration: 8s
 cluster:

@@ -2,7 +2,6 @@
 # everything again, although its new life has a smaller number than the one that the others
 # remember.
 name: lost_disk_late_clock
-edition: 2
 proves: a node with a lost disk and a late clock is taken back
 duration: 10s
 converge_within: 90s

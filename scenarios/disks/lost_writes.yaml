@@ -2,7 +2,6 @@
 # acknowledged: the hole is found, at the next read or the next start, and healed from the other
 # replicas.
 name: lost_writes
-edition: 2
 proves: what a disk never wrote is found missing, and healed from the other replicas
 duration: 16s
 converge_within: 90s

@@ -2,7 +2,6 @@
 # that was acknowledged: both what they destroyed and what they left out are found, and healed from
 # the other replicas.
 name: misdirected_writes
-edition: 2
 proves: what a misdirected write destroys is found, and healed from the other replicas
 duration: 16s
 converge_within: 90s

@@ -1,7 +1,6 @@
 # Some disks fill up, nodes join or leave, and other faults strike meanwhile. The memtables are so
 # small that hints which change hands often wait for a flush.
 name: moves_on_full_disks
-edition: 2
 proves: moves on full disks lose no write, and send no hint again and again
 duration: 30s
 converge_within: 10m

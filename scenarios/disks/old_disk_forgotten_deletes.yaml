@@ -1,7 +1,6 @@
 # Proves that a disk which is put back to a copy from before the deletes brings none of the keys
 # back, although no tombstone is left anywhere that could say so. Readers ask all the time.
 name: old_disk_forgotten_deletes
-edition: 2
 proves: a disk from before the deletes resurrects nothing
 duration: 22s
 converge_within: 90s

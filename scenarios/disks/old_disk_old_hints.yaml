@@ -2,7 +2,6 @@
 # hints that it has. A node reads them in place of an owner that is down, and the tombstones are
 # gone everywhere. The other owner knows that it has forgotten deletes since then.
 name: old_disk_old_hints
-edition: 2
 proves: hints on an old copy of a disk bring no deleted key back
 duration: 22s
 converge_within: 90s

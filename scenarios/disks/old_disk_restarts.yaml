@@ -1,7 +1,6 @@
 # n2 is told that its disk is old, and restarts before it has compared with n1. The oracles excuse
 # the stale reads of a node on an old disk, so the read itself must be refused.
 name: old_disk_restarts
-edition: 2
 proves: a node that was told of its old disk answers no stale read, also after a restart
 duration: 10s
 cluster:

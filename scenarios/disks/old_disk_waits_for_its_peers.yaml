@@ -3,7 +3,6 @@
 # excuse the stale reads of a node on an old disk. Here it has time to meet its peers, so none may
 # need that excuse.
 name: old_disk_waits_for_its_peers
-edition: 2
 proves: a restarted node meets its peers before it answers from an old disk
 duration: 5s
 converge_within: 90s

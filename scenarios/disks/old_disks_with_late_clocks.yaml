@@ -1,7 +1,6 @@
 # Two disks are put back unnoticed while their clocks are late and the intact member is down. Writes
 # below the true write floor may be lost (docs/internals/tombstones.md). Nothing else may go wrong.
 name: old_disks_with_late_clocks
-edition: 2
 proves: an unnoticed old disk with a late clock costs only the writes below the true write floor
 duration: 10s
 cluster:

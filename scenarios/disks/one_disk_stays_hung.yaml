@@ -1,7 +1,6 @@
 # All disks stall, so all nodes ask to be passed over as owners. Two recover. The third must get no
 # updates, although the others have yet to return to their places.
 name: one_disk_stays_hung
-edition: 2
 proves: updates go to the healthiest replica, also while all have stepped back
 duration: 24s
 cluster:

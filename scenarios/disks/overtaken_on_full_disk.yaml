@@ -2,7 +2,6 @@
 # try, ends no node. The writers meet all the time, so many plain writes need a second try, and the
 # disks fill up and get space again in turns.
 name: overtaken_on_full_disk
-edition: 2
 proves: a plain write whose second try finds a full disk ends no node
 duration: 10s
 cluster:

@@ -1,6 +1,5 @@
 name: own_writes_behind_a_wrong_tree
 proves: a node that has lost its own writes unnoticed does not supersede them with its next ones
-edition: 2
 duration: 5s
 cluster:
   nodes: 3

@@ -1,7 +1,6 @@
 # Proves what sync: interval promises to a node that stands still: with one copy of each key, a loss
 # of power takes what it acknowledged within the last interval that it ran, and nothing else.
 name: pause_then_power
-edition: 2
 proves: time in which a process stands still counts towards no sync interval, and the rest is synced at once when it goes on
 duration: 12s
 converge_within: 60s

@@ -2,7 +2,6 @@
 # would balance a new one. All nodes but n1 lose their disks, meet each other, and are written to
 # while n1 is down. With n = 1 every write has one copy, so none may be made on a wrong owner.
 name: placement_outlives_disks
-edition: 2
 proves: nodes with empty disks take over the placement of their cluster, and misplace no write
 duration: 10s
 converge_within: 60s

@@ -2,7 +2,6 @@
 # was acknowledged is there: the load goes on all the while, in flushes, compactions and syncs, and
 # nodes lose their power alone, in pairs and all at once.
 name: power_during_load
-edition: 2
 proves: the power may fail in the middle of any write
 duration: 14s
 converge_within: 60s

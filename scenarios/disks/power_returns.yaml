@@ -2,7 +2,6 @@
 # them, instead of telling them that too few replicas can be reached. All are back within half of
 # request_timeout, which no client finds long.
 name: power_returns
-edition: 2
 proves: after a loss of power the first node lets its clients wait for the others
 duration: 8s
 converge_within: 60s

@@ -1,7 +1,6 @@
 # The system refuses file operations, as for want of permission: at the start, and while the nodes
 # serve reads from their tables. Each key has one copy, so nothing can make up for a quarantine.
 name: refused_files
-edition: 2
 proves: errors that an operator can put right destroy nothing
 duration: 14s
 converge_within: 60s

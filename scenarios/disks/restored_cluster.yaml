@@ -3,7 +3,6 @@
 # collected before the others are made. Every write has three copies, so the oracles excuse the loss
 # of none that any checkpoint holds.
 name: restored_cluster
-edition: 2
 proves: checkpoints of different ages bring no deleted key back, and lose no write of the youngest
 duration: 12s
 converge_within: 60s

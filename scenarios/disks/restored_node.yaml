@@ -1,7 +1,6 @@
 # Proves that a node which is restored from an old checkpoint under load gets back what it lacks,
 # answers no read with old data meanwhile, and gives no dot twice.
 name: restored_node
-edition: 2
 proves: one node that is restored from a checkpoint loses no write and brings no deleted key back
 duration: 10s
 converge_within: 60s

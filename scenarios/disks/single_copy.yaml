@@ -3,7 +3,6 @@
 # that was removed before its table was safe. Memtables and segments are so small that flushes and
 # compactions run all the while.
 name: single_copy
-edition: 2
 proves: a node alone loses nothing that it acknowledged, at whatever moment the power goes
 duration: 14s
 converge_within: 60s

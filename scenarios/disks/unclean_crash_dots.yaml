@@ -2,7 +2,6 @@
 # different write: it goes on writing the very same few keys right after its crash, while the others
 # still hold what it forgot. Reissued dots would make one of two different values silently vanish.
 name: unclean_crash_dots
-edition: 2
 proves: no dot is given twice after a crash that lost writes
 duration: 12s
 converge_within: 60s

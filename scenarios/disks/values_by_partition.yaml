@@ -1,7 +1,6 @@
 # Nodes with far more data than cache gather their large values by partition, and hand partitions
 # over. They lose their power in the middle of both, and the disk of one rots.
 name: values_by_partition
-edition: 2
 proves: values survive being gathered by partition, and the trimming of partitions that have moved
 duration: 8s
 converge_within: 120s

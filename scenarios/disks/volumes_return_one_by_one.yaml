@@ -1,5 +1,4 @@
 name: volumes_return_one_by_one
-edition: 2
 proves: >
   Three of five nodes start without their volumes, which return one after the other. No key is
   erased from a volume that returns, although deletes go on meanwhile.

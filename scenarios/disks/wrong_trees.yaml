@@ -1,7 +1,6 @@
 # A bug takes keys from one replica, and leaves its Merkle trees as they are. Reads, updates and a
 # change of the cluster must not destroy the other copies, and a scrub brings the keys back.
 name: wrong_trees
-edition: 2
 proves: a replica with a wrong Merkle tree destroys no other copy, and is repaired
 duration: 14s
 cluster:

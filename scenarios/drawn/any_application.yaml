@@ -1,7 +1,6 @@
 # scripts/checks/check-metrics works out every metric of these clients again. It takes the last read
 # of a key for its final value, and needs exact clocks and no deletes among the keys that are read.
 name: any_application
-edition: 2
 proves: Carts, counters, rate limits, locks and sessions keep the guarantees, and are measured right.
 duration: 7s
 cluster:

@@ -1,7 +1,6 @@
 # What anything.yaml cannot draw: a load that stays the same for long enough to judge the backlogs.
 # The store is tiny, so that it flushes and compacts all the time, and the machines can keep up.
 name: any_load
-edition: 2
 proves: under any steady load that the machines can take, steps stay short and backlogs level off
 duration: 16s
 cluster:

@@ -1,7 +1,6 @@
 # Members and keyspaces change while a data centre, or a part of it, is cut off with its clients.
 # Some changes of keyspaces are refused, because too few members are left in a data centre.
 name: centres_change_apart
-edition: 2
 proves: changes that are made while a data centre is away break no promise
 duration: 6s
 cluster:

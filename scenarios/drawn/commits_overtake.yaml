@@ -1,7 +1,6 @@
 # Like `drawn_moves`, with more changes in less time, and with several keyspaces that come and
 # change.
 name: commits_overtake
-edition: 2
 proves: commits that overtake each other while a member is away lose nothing
 duration: 6s
 cluster:

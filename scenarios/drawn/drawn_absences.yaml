@@ -1,7 +1,6 @@
 # Like `anything`, for watermarks of single partitions: a member takes hints and is then away for
 # long, while the others collect, lose disks, move partitions and set their clocks.
 name: drawn_absences
-edition: 2
 proves: collecting without an absent member loses no write and revives none, whatever else is drawn
 duration: {between: 11s..14s}
 converge_within: 120s

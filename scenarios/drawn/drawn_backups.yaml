@@ -1,7 +1,6 @@
 # Like `anything`, for backups with members down. Before each, nodes are cut off, restart, lose
 # their disks, or come and go, so that writes lie on few members and in hints.
 name: drawn_backups
-edition: 2
 proves: a backup with members down marks every partition that lacks a write, whatever else is drawn
 duration: 8s
 converge_within: 120s

@@ -1,7 +1,6 @@
 # Owners compete for a few linearizable keys, while messages are late, nodes restart, one disk is
 # lost, and the keys move.
 name: drawn_consensus
-edition: 2
 proves: all commands on a linearizable key have one order, whatever meets a round of consensus
 duration: 5s
 cluster:

@@ -1,7 +1,6 @@
 # Like `anything`, for counters that are folded all the time: nodes restart often, and the watermark
 # moves within a second. Then disks go back, clocks jump, and members come and go.
 name: drawn_counters
-edition: 2
 proves: folding loses no increment and counts none twice, whatever else is drawn
 duration: {between: 14s..20s}
 converge_within: 120s

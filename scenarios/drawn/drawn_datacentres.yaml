@@ -1,7 +1,6 @@
 # Like `anything`, for keyspaces that name their data centres: each seed draws other numbers of
 # replicas there, other quorums, and other faults. Members come and go, too.
 name: drawn_datacentres
-edition: 2
 proves: no quorum of data centres breaks a promise, whatever faults are drawn
 duration: {between: 4s..9s}
 converge_within: 180s

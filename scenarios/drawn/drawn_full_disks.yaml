@@ -1,7 +1,6 @@
 # Like `anything`, for disks that fill with short-lived keys whose deadlines move all the time.
 # Meanwhile nodes are cut off, clocks jump, disks go back, and members come and go.
 name: drawn_full_disks
-edition: 2
 proves: shedding loses no extension and brings no older value back, whatever else is drawn
 duration: {between: 5s..8s}
 converge_within: 120s

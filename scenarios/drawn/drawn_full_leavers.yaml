@@ -1,7 +1,6 @@
 # Like `anything`, for a node that leaves while disks are full and it keeps hints. Tombstone GC runs
 # all the time, and other faults strike the transfer of the hints.
 name: drawn_full_leavers
-edition: 2
 proves: hints that change hands lose no write and bring no deleted value back
 duration: 7s
 converge_within: 120s

@@ -1,7 +1,6 @@
 # Like `drawn_moves`, with several nodes on each host. Hosts fail as a whole, and one may die and be
 # removed, so that a commit gives up several nodes.
 name: drawn_hosts
-edition: 2
 proves: no quorum and no last copy rests on one machine, whatever moves meanwhile
 duration: 10s
 converge_within: 120s

@@ -1,7 +1,6 @@
 # Like `anything`, for a scale model of large nodes: Merkle leaves with many keys, a small cache,
 # slow reads, and few hints. Sessions then last long, load single values, and wait for each other.
 name: drawn_large_leaves
-edition: 2
 proves: repair of large leaves ends and loses nothing, whatever is drawn
 duration: {between: 14s..20s}
 converge_within: 20m

@@ -1,7 +1,6 @@
 # Like `anything`, for faults that hit the disks of several nodes at once. Some of them harm no
 # byte, and some destroy more than any quorum can bear.
 name: drawn_losses
-edition: 2
 proves: intact data is never given up, and a loss is reported, whatever is drawn
 duration: {between: 6s..9s}
 converge_within: 120s

@@ -1,7 +1,6 @@
 # A node dies as a move begins, so that the move stands still, and later others die too. All stay
 # down long enough for the cluster to be calm, which is when `margins` also judges refusals.
 name: drawn_margins
-edition: 2
 proves: health and status tell the truth about moves that stand still, whatever the quorums
 duration: 9s
 converge_within: 120s

@@ -2,7 +2,6 @@
 # and keyspaces change, and requests wish quorums of their own. Every read is to meet every write,
 # and what is durable survives a loss of power, by whichever map a node goes at that moment.
 name: drawn_moves
-edition: 2
 proves: no change of members and keyspaces breaks a promise, whatever else is drawn
 duration: {between: 5s..10s}
 converge_within: 120s

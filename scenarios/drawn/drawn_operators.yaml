@@ -1,6 +1,5 @@
 # Operators' histories: 5 to 20 procedures of the manual in a row, on keyspaces of different sizes.
 name: drawn_operators
-edition: 2
 proves: a loss is reported exactly if it has a cause, and `health` keeps its word
 duration: {between: 9s..33s}
 converge_within: 120s

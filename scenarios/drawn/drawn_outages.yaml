@@ -1,7 +1,6 @@
 # Like `anything`, for shedding: keys expire and are extended while a member is dead or cut off,
 # clocks differ, and the others restart, lose disks or give the member up.
 name: drawn_outages
-edition: 2
 proves: shedding without an absent member loses no extension and revives no value, whatever is drawn
 duration: {one_of: [{between: 10s..14s}, 24s]}
 converge_within: 120s

@@ -1,7 +1,6 @@
 # Like `anything`, for keys with 9 to 15 replicas in up to five regions. Members come and go, and n
 # changes across 8 in both directions, so that a partition has up to 20 owners at a time.
 name: drawn_regions
-edition: 2
 proves: no keyspace with more than eight replicas breaks a promise, whatever else is drawn
 duration: {between: 4s..6s}
 converge_within: 180s

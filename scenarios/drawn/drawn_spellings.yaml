@@ -1,7 +1,6 @@
 # Every command as a script, on a hash or on a set, while nodes fail, a disk is lost, keys move and
 # backups are made. The oracles are those of the commands on strings.
 name: drawn_spellings
-edition: 2
 proves: scripts, hashes, sets and sorted sets keep the promises of the commands that they stand for
 duration: 5s
 spelling: {one_of: [scripts, hashes, sets, sorted_sets]}

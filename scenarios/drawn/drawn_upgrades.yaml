@@ -2,7 +2,6 @@
 # nodes and raises the version, while partitions move, nodes go back, and clients send updates and
 # scans. In `anything` all of these meet in less than one run of a thousand.
 name: drawn_upgrades
-edition: 2
 proves: no upgrade breaks a promise, whatever else is drawn
 duration: {between: 6s..8s}
 converge_within: 120s

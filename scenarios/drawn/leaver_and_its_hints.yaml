@@ -1,7 +1,6 @@
 # Like leaver_and_its_partner, in a sloppy keyspace: n1 or n2 have their copies as hints. With few
 # partitions they may own nothing at all.
 name: leaver_and_its_hints
-edition: 2
 proves: a write that lives in hints survives when one keeper is removed and the other suffers
 duration: 6s
 cluster:

@@ -2,7 +2,6 @@
 # or a part of it, and may be restarted once more. The others must not take the word of n2 for what
 # n1 has.
 name: leaver_and_its_partner
-edition: 2
 proves: what two owners share survives when one is removed and the disk of the other suffers
 duration: 6s
 cluster:

@@ -2,7 +2,6 @@
 # lost, nothing deleted comes back, and the replicas agree in the end. Meanwhile members join, leave
 # and get other weights, and two administrators do not know of each other.
 name: random_faults
-edition: 2
 proves: no survivable mixture of faults breaks a promise
 duration: 15s
 converge_within: 90s

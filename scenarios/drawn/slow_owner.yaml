@@ -1,7 +1,6 @@
 # One node is slow for long enough to be passed over, and returns while all nodes count on a few
 # keys. Another fault may come in between, at the next owner or at the slow node itself.
 name: slow_owner
-edition: 2
 proves: updates stay serial and available while a slow owner steps back and returns
 duration: 8s
 cluster:

@@ -2,7 +2,6 @@
 # removed meanwhile, and loses its power then. Faults that choose their nodes each for itself seldom
 # do that. The others notice quickly what happens to it, so they have time to act on it.
 name: unlucky_node
-edition: 2
 proves: no faults and changes that meet on one node break a promise, whatever the quorums are
 duration: {between: 4s..7s}
 converge_within: 120s

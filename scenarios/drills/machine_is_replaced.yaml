@@ -13,7 +13,8 @@ cluster:
 network: {link: {bandwidth: 100MiB}}
 disk: {bandwidth: 200MiB, sync_latency: {low: 5ms}}
 clients:
-  - {name: loader, count: 16, preload: true, start: 70s, keys: 100000, values: random, nodes: n1}
+  - {name: loader, nodes: n1, start: 70s, stop: 121s, rate: 2000, gaps: even, keys: 100000,
+     distribution: sequential, values: random, mix: {set: 1}}
   - {name: web, count: 8, nodes: "n1 n2", start: 30s, rate: 100, keys: 100000, values: random,
      mix: {set: 6, get: 3, remove: 1}}
 faults:

@@ -5,7 +5,6 @@
 #
 # To see it fail, change `rate: 1000` to `rate: 2000`.
 name: capacity_with_a_node_down
-edition: 2
 proves: three of four nodes answer 1,000 requests a second, 99 % of them within 10 ms
 duration: 6s
 cluster:

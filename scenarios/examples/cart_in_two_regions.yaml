@@ -5,7 +5,6 @@
 #
 # To see it fail, change `mix: {read: 1, put: 1}` to `mix: {get: 1, set: 1}`.
 name: cart_in_two_regions
-edition: 2
 proves: both regions change a cart within 20 ms while their link is down, and no item is lost
 duration: 20s
 cluster:

@@ -5,7 +5,6 @@
 #
 # To see it fail, change `linearizable: true` to `atomicity: best_effort`.
 name: lock_in_a_linearizable_keyspace
-edition: 2
 proves: while a link is down or a node dies, no lease has two holders
 duration: 30s
 cluster:

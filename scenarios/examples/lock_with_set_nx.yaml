@@ -7,7 +7,6 @@
 #
 # To see it fail, change `for: 10s, kind: stop` to `kind: clock_step, by: 5s`.
 name: lock_with_set_nx
-edition: 2
 proves: while one node is stopped, no lease has two holders
 duration: 20s
 cluster:

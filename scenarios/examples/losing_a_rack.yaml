@@ -6,7 +6,6 @@
 #
 # To see it fail, change `nodes: "rack:a"` to `nodes: n1 n4 n7`.
 name: losing_a_rack
-edition: 2
 proves: when one of three racks is lost for good, no write is lost and 99 % are answered
 duration: 15s
 cluster:

@@ -7,7 +7,6 @@
 #
 # To see it fail, change `mix: {read: 1, put: 1}` to `mix: {get: 1, set: 1}`.
 name: lost_updates
-edition: 2
 proves: no acknowledged update is discarded, though both sides of a partition write one key
 duration: 12s
 cluster:

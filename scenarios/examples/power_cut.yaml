@@ -5,7 +5,6 @@
 #
 # To see it fail, change `w: 2, dw: 2` to `w: 2`.
 name: power_cut
-edition: 2
 proves: a power cut of the whole cluster loses no acknowledged write, and syncs cost less than 10 ms
 duration: 8s
 cluster:

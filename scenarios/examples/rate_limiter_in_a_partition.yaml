@@ -5,7 +5,6 @@
 #
 # To see it fail, change `r: 2, w: 2` to `r: 1, w: 1`.
 name: rate_limiter_in_a_partition
-edition: 2
 proves: a limit of 50 requests in 10 s is exceeded by 5 at most
 duration: 20s
 cluster:

@@ -5,7 +5,6 @@
 #
 # To see it fail, change `w: 2, sloppy: false` to `w: 2`.
 name: reading_the_last_write
-edition: 2
 proves: with R + W > N and no fallbacks, no read is stale
 duration: 15s
 cluster:

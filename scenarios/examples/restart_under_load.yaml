@@ -5,7 +5,6 @@
 #
 # To see it fail, change `period: 4s` to `period: 4s, how: power`.
 name: restart_under_load
-edition: 2
 proves: during a rolling restart, 99.9 % of reads take at most 20 ms, and of writes 50 ms
 duration: 24s
 cluster:

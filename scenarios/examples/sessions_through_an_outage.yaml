@@ -5,7 +5,6 @@
 #
 # To see it fail, change `nodes: n3` to `nodes: n2 n3`.
 name: sessions_through_an_outage
-edition: 2
 proves: with one of three nodes down for a day, no session ends early
 duration: 25h
 cluster:

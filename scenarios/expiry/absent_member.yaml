@@ -2,7 +2,6 @@
 # Sessions expire and keys are deleted all the while. The oracle `collection` demands that they go
 # from the partitions that it does not replicate. Then it returns, and its hints revive nothing.
 name: absent_member
-edition: 2
 proves: a member that is down holds up tombstone GC and expiry only in its own partitions
 duration: 26s
 cluster:

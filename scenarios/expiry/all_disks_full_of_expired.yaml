@@ -1,7 +1,6 @@
 # Disks of three sizes fill with short-lived keys one after the other, so each node but the last
 # lacks writes that it has no space for. Some deadlines are extended meanwhile.
 name: all_disks_full_of_expired
-edition: 2
 proves: a cluster whose disks are all full of expired keys frees itself
 duration: 18s
 cluster:

@@ -2,7 +2,6 @@
 # repeat. When the sides meet, all increments count: those of a counter that both had, and those of
 # one that each side founded. A DEL on one side takes the other side's increments along.
 name: counters_across_a_partition
-edition: 2
 proves: increments on both sides of a partition all count, unless their generation has ended
 duration: 12s
 cluster:

@@ -1,7 +1,6 @@
 # n3 returns with an old disk, cut off and with a late clock. The others have folded the counter
 # since, so a share that ended soon by n3's clock would be covered by their base.
 name: counters_on_late_disks
-edition: 2
 proves: an unnoticed old disk with a late clock loses no increment of a folded counter
 duration: 14s
 cluster:

@@ -2,7 +2,6 @@
 # counts alone behind a partition. Later it returns with a disk from before the folds, and n2 with
 # none.
 name: counters_outlive_restarts
-edition: 2
 proves: a counter stays small over restarts, and folding loses no increment and counts none twice
 duration: 22s
 cluster:

@@ -1,6 +1,5 @@
 # n3 counts alone, and its shares end. n1 restarts often enough to fold past them, and must not.
 name: counters_wait_to_fold
-edition: 2
 proves: no base passes the shares of a member that is away
 duration: 12s
 cluster:

@@ -2,7 +2,6 @@
 # replica is cut off in the same step, is asked for the key at once, and then loses its power before
 # the removal is synced.
 name: cut_off_while_collecting
-edition: 2
 proves: a key stays deleted when the first replica to collect its tombstone is cut off and restarts
 duration: 8s
 converge_within: 60s

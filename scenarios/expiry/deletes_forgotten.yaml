@@ -2,7 +2,6 @@
 # nothing comes back: not from hints, not from a node that stood still or lost its disk, not from
 # writes that were under way. Nodes are held up for longer than any timeout.
 name: deletes_forgotten
-edition: 2
 proves: tombstones are forgotten, and what they deleted stays deleted
 duration: 25s
 converge_within: 90s

@@ -1,7 +1,6 @@
 # Two waves of keys expire: the first lies in tables, the second in the memtable. The disk is as
 # fast as a page cache, so only its budget stops the removal. Requests must not wait behind it.
 name: expiry_leaves_room
-edition: 1
 proves: while a wave of expired keys is removed, steps stay short and requests fast
 duration: 8s
 cluster:

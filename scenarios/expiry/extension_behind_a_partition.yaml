@@ -1,7 +1,6 @@
 # One side of a partition extends a session in time. The other side sees it expire. When they meet,
 # gossip says at once that all clocks are past the old deadline, and repair brings the new one late.
 name: extension_behind_a_partition
-edition: 2
 proves: a value is not removed while an extension that was made in time is still on its way
 duration: 20s
 cluster:

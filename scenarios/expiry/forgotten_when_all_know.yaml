@@ -2,7 +2,6 @@
 # written and deleted, and only an exchange of trees, which comes late, can tell them. A replica
 # that claimed to know them before would take the writes that it missed for superseded.
 name: forgotten_when_all_know
-edition: 2
 proves: a replica that missed writes does not take them for superseded
 duration: 24s
 converge_within: 90s

@@ -1,7 +1,6 @@
 # The tombstones of one keyspace are gone when another keyspace grows, and brings the same owners
 # more keys. Just then one of them comes back with a disk from before the deletes.
 name: gainer_refuses_ghosts
-edition: 2
 proves: an owner that gains keys of a partition still refuses old values of those that it had
 duration: 6s
 cluster:

@@ -1,7 +1,6 @@
 # Nothing fails here. Each node notes its own expiry cutoffs, but replicas remove up to the same one
 # before they compare. In trees as small as these, a session may still move a write in flight.
 name: healthy_replicas_agree
-edition: 2
 proves: anti-entropy does not take the removal of expired keys for missed writes
 duration: 5m
 cluster: {nodes: {one_of: [3, 5]}, partitions: 64, scrub_interval: 0, anti_entropy_interval: 15s}

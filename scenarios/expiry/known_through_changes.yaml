@@ -4,7 +4,6 @@
 # that forgot too much would bring deleted keys back; one that kept too much would discard the keys
 # that it gains.
 name: known_through_changes
-edition: 2
 proves: restarts during changes of n neither bring deleted keys back nor lose the keys that move
 duration: 8s
 converge_within: 90s

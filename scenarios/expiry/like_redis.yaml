@@ -1,7 +1,6 @@
 # Nothing goes wrong. Two clients send every command to keys of their own, through any node, and
 # each reply must be that of a single Redis server. Others race for a few counters and locks.
 name: like_redis
-edition: 1
 proves: a healthy cluster answers like Redis, increments take turns, and one client wins SET NX
 duration: 5s
 cluster:

@@ -3,7 +3,6 @@
 # own. Before it dies, n3 extends keys that the others then shed, and it has older values of keys
 # that are written again and expire while it is away.
 name: long_outage_of_sessions
-edition: 2
 proves: while a member is down, expired values give their space back, and no key is lost or revived
 duration: 40s
 cluster:

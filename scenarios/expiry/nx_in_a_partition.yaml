@@ -1,7 +1,6 @@
 # Plain writes of this keyspace need one replica, so both sides of a partition take them. SET NX
 # needs most of the owners, which only one side has.
 name: nx_in_a_partition
-edition: 2
 proves: one client wins SET NX, and only one side of a partition can grant it
 duration: 12s
 cluster:

@@ -2,7 +2,6 @@
 # ones among them. Its hints hold the GC watermark. It must free itself all the same: later writes
 # need all three replicas. Its clock is ahead, and it misses extensions of keys that it sheds.
 name: one_disk_full_of_expired
-edition: 2
 proves: a disk that is full of expired keys frees itself, and loses no key that was extended
 duration: 18s
 cluster:

@@ -1,7 +1,6 @@
 # A rate limiter increments a counter and gives it a deadline in one transaction. Owners are killed,
 # paused and cut off, often just after they have applied one.
 name: rate_limits
-edition: 2
 proves: a transaction on one key takes effect as a whole and at most once, whichever node dies
 duration: 8s
 cluster:

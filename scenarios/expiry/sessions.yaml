@@ -1,7 +1,6 @@
 # A web application keeps its sessions here: a login sets one, each request reads it and extends it,
 # and a logout deletes it. One clock runs ahead, one jumps back, and a node is killed.
 name: sessions
-edition: 2
 proves: sessions end when they are due or deleted, never earlier, and their space comes back
 duration: 10s
 cluster:

@@ -1,7 +1,6 @@
 # Proves that the space of expired keys comes back without reads. A client writes new keys only,
 # about three times what a disk holds, and never reads or deletes one. No write may be refused.
 name: short_lived_keys
-edition: 2
 proves: under a steady load of short-lived keys, the disks do not fill
 duration: 60s
 cluster:

@@ -1,7 +1,6 @@
 # One node after another is down for ten seconds, while keys are deleted and expire. If every
 # partition waited for every member, there would be twice as many dead keys as are allowed here.
 name: some_node_is_always_down
-edition: 2
 proves: dead keys stay few although the cluster is never whole
 duration: 74s
 cluster:

@@ -1,7 +1,6 @@
 # Deletes come steadily. By the time of their collection the tombstones lie in tables, and the cache
 # is tiny. With one read at a time, GC would collect a fraction of them, or hold the deletes up.
 name: tombstone_gc_keeps_up
-edition: 2
 proves: tombstones do not pile up when they must be read from the disk, and deletes keep their rate
 duration: 8s
 cluster:

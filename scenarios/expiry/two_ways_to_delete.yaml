@@ -2,7 +2,6 @@
 # the place of that DEL: a replica that was down for both may still hold the value. Nothing is
 # repaired but by the clients' own writes, so replicas miss much.
 name: two_ways_to_delete
-edition: 2
 proves: what a plain delete removed does not come back when a write with a context follows it
 duration: 12s
 cluster:

@@ -3,7 +3,6 @@
 # with clocks that are minutes or days late, while the others may be out of reach. Each later write
 # has a key of its own, so nothing can supersede it.
 name: wrong_clocks
-edition: 2
 proves: no node writes below the GC watermark, however empty it is and however wrong the clocks are
 duration: 11s
 converge_within: 60s

@@ -1,7 +1,6 @@
 # Fails by design on some seeds, to show what `dunlin-sim likelihood` finds. The key has one
 # replica, and twice a random node loses its disk. The run is lost once that replica is drawn.
 name: one_copy_is_unlucky
-edition: 2
 proves: with N = 1, a write survives the loss of a disk only by luck
 duration: 4s
 cluster: {partitions: 64, nodes: 4, keyspace: {n: 1, r: 1, w: 1}}

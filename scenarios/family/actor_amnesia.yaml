@@ -4,7 +4,6 @@
 # Dunlin: a node that may have lost writes signs the next ones with a new name. The second client
 # has read nothing, so its write must stand beside the first one.
 name: actor_amnesia
-edition: 2
 proves: what a node writes after its disk has lost data is not taken for something old
 duration: 1100ms
 cluster: {nodes: 2}

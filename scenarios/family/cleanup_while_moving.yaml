@@ -3,7 +3,6 @@
 # https://issues.apache.org/jira/browse/CASSANDRA-16418
 # Dunlin: a node drops a partition only when the map gives it neither now nor next.
 name: cleanup_while_moving
-edition: 2
 proves: a node keeps what it gets before it owns it
 duration: 9s
 cluster:

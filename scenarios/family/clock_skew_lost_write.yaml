@@ -3,7 +3,6 @@
 # https://github.com/scylladb/scylladb/issues/10966
 # Dunlin: timestamps follow what a node has met, and a write that meets a newer one is put after it.
 name: clock_skew_lost_write
-edition: 2
 proves: of two writes of a client the second one stands, whatever the clocks say
 duration: 4s
 cluster:

@@ -4,7 +4,6 @@
 # Dunlin: replicas exchange each actor's sum, not the increments, so a copy may be missed or come
 # twice. A restarted node is a new actor.
 name: counters_differ_after_restart
-edition: 2
 proves: a counter is the same everywhere, and holds each increment once, after its owners restarted
 duration: 8s
 cluster:

@@ -5,7 +5,6 @@
 # Dunlin: each actor has its own share, a node takes a new actor when it drops a partition, and an
 # update goes to the old and the new owners as any write does.
 name: counters_while_moving
-edition: 2
 proves: every increment counts once while partitions move away from a node and back
 duration: 12s
 cluster:

@@ -4,7 +4,6 @@
 # Dunlin: a deadline has 64 bits of milliseconds. Here the clocks begin two seconds before 32 bits
 # of seconds overflow, and one deadline lies past 2106, when unsigned ones do.
 name: deadlines_past_2038
-edition: 2
 proves: deadlines beyond 2038 and 2106 are kept exactly, through flushes and a restart
 duration: 10s
 cluster:

@@ -3,7 +3,6 @@
 # the new value. https://github.com/basho/riak_kv/pull/1094
 # Dunlin: owners keep a tombstone until no hint can hold one, and no counter begins anew.
 name: doomstone
-edition: 2
 proves: an old tombstone deletes nothing that was written after it
 duration: 14s
 cluster:

@@ -5,7 +5,6 @@
 # the owner has read. So it wins under a frozen clock, too, against a copy that has expired on the
 # other side of a partition. Concurrent values are siblings, and each has its own deadline.
 name: expired_beats_live
-edition: 2
 proves: an expired copy or sibling does not take the place of a live one
 duration: 12s
 cluster:

@@ -3,7 +3,6 @@
 # repair warns of. https://cassandra.apache.org/doc/latest/operating/read_repair.html
 # Dunlin: a strict read brings what it shows to W replicas before it answers.
 name: failed_write_vanishes
-edition: 2
 proves: a failed write that one strict read shows is there for the next one
 duration: 8s
 cluster:

@@ -3,7 +3,6 @@
 # https://github.com/basho/riak_core/issues/154
 # Dunlin: a node counts its hints when it starts, and delivers them to whoever it meets.
 name: fallback_restarted
-edition: 2
 proves: a stand-in that was restarted hands off what it kept
 duration: 6s
 converge_within: 30s

@@ -3,7 +3,6 @@
 # Dunlin: the map names the members, and a removed name never comes back. Else its disk would bring
 # back what was deleted since.
 name: ghost_of_a_removed_node
-edition: 2
 proves: a node that was removed is refused for ever, and so is what its disk still has
 duration: 16s
 cluster:

@@ -4,7 +4,6 @@
 # https://github.com/scylladb/scylladb/issues/7886
 # Dunlin: few hints are under way at once, and none is sent again while its link lives.
 name: hint_storm
-edition: 2
 proves: a node behind a slow link gets its hints once, and keeps up
 duration: 12s
 converge_within: 60s

@@ -5,7 +5,6 @@
 # over. Here such hints are the last copies: n4 is down when its keys are written, the other owner
 # loses its disk, and n4 is given up.
 name: hints_of_a_leaver
-edition: 2
 proves: writes that others keep for a node that leaves reach the next owners
 duration: 12s
 cluster:

@@ -4,7 +4,6 @@
 # Dunlin: a write with a context goes to another owner only when the first said that it did nothing.
 # Otherwise the client is told that it is in doubt. For SET and DEL see write_handed_twice.yaml.
 name: lost_reply
-edition: 2
 proves: a write whose answer is lost is not written twice
 duration: 6s
 cluster:

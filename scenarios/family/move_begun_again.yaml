@@ -4,7 +4,6 @@
 # Dunlin: a node that no longer gets a partition forgets that it had it. Here weights change before
 # the moves of the last change have ended, so that partitions turn back, and come again.
 name: move_begun_again
-edition: 2
 proves: a move that was broken off begins anew
 duration: 14s
 cluster:

@@ -3,7 +3,6 @@
 # https://github.com/basho/riak_kv/issues/1865
 # Dunlin: the name has 32 random bits, the node's own id and the number of its life in it.
 name: node_id_collision
-edition: 2
 proves: nodes that are born in the same moment sign their writes with different names
 duration: 3s
 cluster:

@@ -4,7 +4,6 @@
 # Dunlin: a damaged replica counts towards no read until it has compared itself with the others.
 # The writer asks n2 alone, so what n3 misses waits on a link that stays cut.
 name: old_value_entrenched
-edition: 2
 proves: a read takes no old value for the newest because a replica is damaged
 duration: 10s
 cluster:

@@ -4,7 +4,6 @@
 # One node misses 20 writes at most. Each of their keys moves three times at most: its peer fetches
 # it before it learns to push, and the node's own exchange may fetch it in the same moment.
 name: over_streaming
-edition: 2
 proves: an exchange sends the keys that differ, and not their neighbours
 duration: 8s
 cluster:

@@ -4,7 +4,6 @@
 # Dunlin: only the deadline is stored, and a merge orders everything that the digest covers. Frozen
 # clocks make the two sides of a partition give one key the same deadlines.
 name: repair_never_ends_over_a_ttl
-edition: 2
 proves: replicas that gave a key deadlines apart agree after one repair, and then exchange nothing
 duration: 20s
 cluster:

@@ -3,7 +3,6 @@
 # the key grew with every write. https://github.com/basho/riak_kv/pull/746
 # Dunlin: each sibling has a dot of its own. A client's write takes the place of its last one.
 name: sibling_explosion
-edition: 2
 proves: clients that write in turn leave one sibling each
 duration: 4s
 cluster:

@@ -5,7 +5,6 @@
 # changed. n4 is away while it is given up, and meets n2 again while the partitions change hands.
 # Its requests are quick then, and the new map takes long to come.
 name: stale_coordinator
-edition: 2
 proves: no write counts that a coordinator has planned by old owners
 duration: 9s
 cluster:

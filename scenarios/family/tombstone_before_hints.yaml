@@ -3,7 +3,6 @@
 # again. https://github.com/scylladb/scylladb/issues/23712
 # Dunlin: no tombstone is removed while a member may keep a hint from before it.
 name: tombstone_before_hints
-edition: 2
 proves: a hint that comes late brings nothing back that was deleted
 duration: 14s
 cluster:

@@ -4,7 +4,6 @@
 # Dunlin: a removal is dropped only where no deeper table has the key. The values fill two levels
 # first. Then few enough are deleted for tombstones and removals to be merged above them.
 name: tombstone_over_older_table
-edition: 2
 proves: compaction drops no removal that still hides an older table
 duration: 9s
 cluster:

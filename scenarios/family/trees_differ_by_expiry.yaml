@@ -3,7 +3,6 @@
 # https://github.com/martinsumner/kv_index_tictactree/issues/60
 # Dunlin: what goes by itself is a tombstone, and it leaves the tree in the write that removes it.
 name: trees_differ_by_expiry
-edition: 2
 proves: replicas that forgot deletes agree with one that never knew them
 duration: 12s
 cluster:

@@ -2,7 +2,6 @@
 # comes. At the least rate the refill would take 9 s. Without a limit it fills the links, and reads
 # take 100 ms and more.
 name: refill_follows_the_link
-edition: 2
 proves: by default, a refill goes as fast as the clients' latency allows
 duration: 10s
 cluster:

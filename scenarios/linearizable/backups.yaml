@@ -1,6 +1,5 @@
 # One replica misses the increments of a second, and owners restart, while backups are taken.
 name: backups
-edition: 2
 proves: a backup holds every increment of a linearizable counter that was acknowledged before it
 duration: 4s
 cluster:

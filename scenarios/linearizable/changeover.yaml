@@ -1,6 +1,5 @@
 # `linearizable` goes on and off twice under load, with other quorums and replicas each time.
 name: changeover
-edition: 2
 proves: with all nodes up, no request fails while `linearizable` changes
 duration: 7s
 cluster:

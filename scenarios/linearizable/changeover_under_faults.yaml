@@ -1,6 +1,5 @@
 # Nodes fail just as they close the old protocol, while keys move and one clock is wrong.
 name: changeover_under_faults
-edition: 2
 proves: what both modes promise holds while `linearizable` changes
 duration: 8s
 cluster:

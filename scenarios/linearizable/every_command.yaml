@@ -1,6 +1,5 @@
 # Every command on a few hot keys, through all nodes, while nodes die, pause and are cut off.
 name: every_command
-edition: 2
 proves: all commands on a linearizable key have one order, under crashes, pauses and partitions
 duration: 12s
 cluster:

@@ -1,7 +1,6 @@
 # As in the files of `dunlin init`. Six keys are too few to tell a cluster client
 # by its keys, so the nodes go by the hosts that have asked for the slots.
 name: few_keys_on_a_cut_off_node
-edition: 2
 proves: cluster clients with few keys leave a node that is cut off
 duration: 20s
 cluster:

@@ -1,6 +1,5 @@
 # Each key is a hash, whose replicas also get it by repair, and lose it to its deadline.
 name: hashes
-edition: 2
 proves: a hash stays a hash, with one order of its commands, under crashes and partitions
 duration: 6s
 spelling: hashes

@@ -1,7 +1,6 @@
 # Prepares come at once and accepts late, so an owner often holds a value that is not chosen. Then
 # it is cut off, and the others go on without that value.
 name: late_accepts
-edition: 2
 proves: what a failed comparison or a read has seen is never taken back
 duration: 10s
 cluster:

@@ -1,6 +1,5 @@
 # Requests come through all nodes, and one of them has a slow clock.
 name: lease_by_the_owners_clock
-edition: 2
 proves: the owner of a linearizable key sets its deadline, whichever node gets the command
 duration: 3s
 cluster:

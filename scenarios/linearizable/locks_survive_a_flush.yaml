@@ -1,6 +1,5 @@
 # A cache is cleared again and again, in a cluster that also keeps locks and their tokens.
 name: locks_survive_a_flush
-edition: 2
 proves: with survives_flush, FLUSHDB clears the cache, and neither frees a lock nor resets a token
 duration: 3s
 cluster:

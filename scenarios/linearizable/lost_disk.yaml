@@ -1,6 +1,5 @@
 # One replica after the other comes back empty, and so without its promises.
 name: lost_disk
-edition: 2
 proves: a replica that has lost its disk breaks no promise
 duration: 10s
 cluster:

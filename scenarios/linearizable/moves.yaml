@@ -1,6 +1,5 @@
 # Keys move to a joining node and away from a leaving one, while owners are cut off and compete.
 name: moves
-edition: 2
 proves: a linearizable key keeps one order while it moves
 duration: 10s
 cluster:

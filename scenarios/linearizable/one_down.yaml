@@ -1,6 +1,5 @@
 # Each node is down in turn, for longer than it takes to notice.
 name: one_down
-edition: 2
 proves: linearizable keys are served while one replica is down, also right after a restart
 duration: 10s
 cluster:

@@ -1,6 +1,5 @@
 # Writes wait behind others on their connection, while nodes die, pause and are cut off.
 name: pipelines
-edition: 2
 proves: pipelined writes that share a round take effect once, and each gets its own reply
 duration: 8s
 cluster:

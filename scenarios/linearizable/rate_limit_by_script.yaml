@@ -1,6 +1,5 @@
 # Gateways on both sides count by script, while links, processes and power fail.
 name: rate_limit_by_script
-edition: 2
 proves: a limit of 100 in a linearizable keyspace admits at most 100, under any of these faults
 duration: 8s
 spelling: scripts

@@ -1,6 +1,5 @@
 # The default keyspace becomes linearizable under load, and stops being so again.
 name: turned_on
-edition: 2
 proves: a keyspace is linearizable from the end of the change, and loses nothing on the way
 duration: 10s
 cluster:

@@ -3,7 +3,6 @@
 # level 0 went down as a whole while writers ran free, all writes would wait longer than a request
 # may take.
 name: bulk_load
-edition: 2
 proves: a bulk load is slowed, but no write fails or stalls
 duration: 14s
 cluster:

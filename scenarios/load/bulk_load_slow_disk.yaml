@@ -1,7 +1,6 @@
 # The disk takes 1 MiB a second, and for a while each sync takes three times request_timeout.
 # The log waits for a sync at the end of each segment, and all writers with it.
 name: bulk_load_slow_disk
-edition: 2
 proves: a slow disk makes the load of a single node slower, and no write fails
 duration: 8s
 cluster:

@@ -1,7 +1,6 @@
 # n1 is as far from the others as the default request_timeout allows. Nothing has been asked of it
 # when 128 clients begin at once. In three seconds each has time for seven round trips.
 name: burst_over_a_long_link
-edition: 2
 proves: distance is not taken for overload, so an idle cluster refuses nothing
 duration: 8s
 cluster:

@@ -2,7 +2,6 @@
 # logs on disks that stall make writes wait for room, and impatient clients go on through another
 # connection to the same node.
 name: clients_that_left
-edition: 2
 proves: a write that waited for room comes after nothing that its client wrote later
 duration: 8s
 cluster:

@@ -2,7 +2,6 @@
 # an owner for longer than the others leave between theirs, so that it always finds something newer
 # there. If an owner sent it back each time, the write would never end.
 name: contended_key
-edition: 2
 proves: plain writes of one key by many clients all end in time, also where the network is slow
 duration: 8s
 converge_within: 60s

@@ -3,7 +3,6 @@
 # no node lets more than three requests wait for its disk. Some keys have a single copy: nobody else
 # can answer for it.
 name: few_at_a_time
-edition: 2
 proves: a read that is refused, because too many wait for the disk, is not taken for an absence
 duration: 6s
 cluster:

@@ -2,7 +2,6 @@
 # `nc -N` does. One clock is ahead, so many writes need a later timestamp than they got at first,
 # which only a client that still waits may have. clients_that_left.yaml has the clients that go.
 name: half_closed_clients
-edition: 2
 proves: a client that has closed its sending side is served like any other
 duration: 6s
 cluster:

@@ -2,7 +2,6 @@
 # node keeps only so many in mind. It ends the oldest early, and must keep a hint of each: nothing
 # else brings n3 what it has missed.
 name: hints_of_a_crowd
-edition: 2
 proves: a node that has too many answered writes to wait for keeps a hint of each
 duration: 10s
 converge_within: 60s

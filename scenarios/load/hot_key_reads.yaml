@@ -2,7 +2,6 @@
 # write that its log does not hold yet, and here a new write is always under way before the last one
 # has reached the log.
 name: hot_key_reads
-edition: 2
 proves: readers of a key that is written all the time are answered
 duration: 6s
 converge_within: 30s

@@ -2,7 +2,6 @@
 # writes nor what contexts cover, while clocks are seconds apart and nodes stand still for longer
 # than every timeout, are killed, and lose their links.
 name: hot_keys
-edition: 2
 proves: writes that meet on a hot key keep order and causality, whatever clocks and processes do
 duration: 12s
 converge_within: 60s

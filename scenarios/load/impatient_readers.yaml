@@ -2,7 +2,6 @@
 # slowly, and many clients are gone before their value has arrived. In the end no node may hold
 # memory for them.
 name: impatient_readers
-edition: 2
 proves: a node gives back the memory that it kept for a client that left
 duration: 8s
 cluster:

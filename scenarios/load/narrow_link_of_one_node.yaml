@@ -3,7 +3,6 @@
 # first. `count` has keys of n3, and asks all nodes while the links are wide again and n3 takes
 # its keys back, where `serial_updates` would find two owners at once.
 name: narrow_link_of_one_node
-edition: 2
 proves: updates pass over a replica that stays slow, and it returns when it is quick again
 duration: 17s
 cluster:

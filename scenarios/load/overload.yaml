@@ -2,7 +2,6 @@
 # Begun all at once, they would take longer than request_timeout, and leave hints besides.
 # At least 80 % of 270 a second must be done, and what is admitted must finish.
 name: overload
-edition: 2
 proves: an overloaded cluster refuses what it cannot do, keeps its throughput, and recovers at once
 duration: 11s
 cluster:

@@ -1,7 +1,6 @@
 # n3 manages about 100 writes a second. Two groups send it 240, and only one of them needs it. That
 # one must get 80 % of what n3 can do in six seconds.
 name: overloaded_replica
-edition: 2
 proves: a slow replica is left out where possible, and what needs it is finished or refused
 duration: 8s
 cluster:

@@ -3,7 +3,6 @@
 # answer, on the link by which the repairs come. Without a limit they would fill it, and reads take
 # 50 ms and more.
 name: requests_come_first
-edition: 2
 proves: while a node is brought up to date, requests do not wait behind what it gets
 duration: 14s
 cluster:

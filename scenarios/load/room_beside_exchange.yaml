@@ -2,7 +2,6 @@
 # over a link that takes many seconds for them, and meanwhile reads have to pass the same link. A
 # few that come right behind some values may be late.
 name: room_beside_exchange
-edition: 2
 proves: an exchange leaves room on its link for requests
 duration: 30s
 converge_within: 100s

@@ -2,7 +2,6 @@
 # the other replicas, nothing acknowledged is lost when the power of the slow node fails, and what
 # it missed comes back to it.
 name: slow_disk
-edition: 2
 proves: a slow disk delays other nodes only briefly and loses nothing
 duration: 16s
 converge_within: 60s

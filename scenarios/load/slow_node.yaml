@@ -1,7 +1,6 @@
 # Proves that one node with a crawling processor and disk holds up neither reads nor writes of the
 # others, and loses nothing.
 name: slow_node
-edition: 2
 proves: a slow node delays other nodes only briefly and loses nothing
 duration: 12s
 converge_within: 90s

@@ -1,7 +1,6 @@
 # Proves that readers are all answered when the cache holds less than one value: each block that is
 # read for a request takes it one step further, whatever other requests read.
 name: small_cache
-edition: 2
 proves: with a cache smaller than one value, all readers are answered
 duration: 8s
 converge_within: 60s

@@ -1,7 +1,6 @@
 # For six seconds, 28 clients of n1 take none of their replies, and ask for more than it keeps for
 # all clients. The others read and write values of 30 to 100 KB, which need room of the same kind.
 name: stalled_readers
-edition: 1
 proves: clients that stop reading pay for the memory that they hold, and the others do not wait
 duration: 9s
 cluster:

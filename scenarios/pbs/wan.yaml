@@ -23,6 +23,7 @@ cluster:
   # Nothing takes time but the messages of requests.
   step_cost: {low: 0}
   store: {sync: never}
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
 disk: {read_latency: {low: 0}, write_latency: {low: 0}, sync_latency: {low: 0}}
 network:
   link:
@@ -49,6 +50,7 @@ network:
         messages:
           - {kinds: write, latency: {parts: [{weight: 38, kind: pareto, low: 1.05ms, shape_hundredths: 151}, {weight: 62, kind: exponential, mean: 5464481ns}], plus: 75ms}}
           - {kinds: write_reply read read_reply, latency: {parts: [{weight: 9122, kind: pareto, low: 235us, shape_hundredths: 1000}, {weight: 878, kind: exponential, mean: 602410ns}], plus: 75ms}}
+  host_bandwidth: 0
 clients: # named by R and W
   - {name: one_one, count: 40, nodes: "n4 n5 n6", node: any, rate: 100, gaps: even, start: 2s, keys: 20000, mix: {set: 1}, read_after: {low: 85ms, high: 145ms}}
   - {name: one_two, count: 40, nodes: "n4 n5 n6", node: any, rate: 100, gaps: even, start: 2s, key_prefix: "r1w2:", keys: 20000, mix: {set: 1}, read_after: {high: 10ms}}

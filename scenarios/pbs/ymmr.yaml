@@ -19,6 +19,7 @@ cluster:
   # Nothing takes time but the messages of requests.
   step_cost: {low: 0}
   store: {sync: never}
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
 disk: {read_latency: {low: 0}, write_latency: {low: 0}, sync_latency: {low: 0}}
 network:
   link:
@@ -26,6 +27,7 @@ network:
     messages:
       - {kinds: write, latency: {parts: [{weight: 939, kind: pareto, low: 3ms, shape_hundredths: 350}, {weight: 61, kind: exponential, mean: 357142857ns}]}}
       - {kinds: write_reply read read_reply, latency: {parts: [{weight: 982, kind: pareto, low: 1.5ms, shape_hundredths: 380}, {weight: 18, kind: exponential, mean: 46082949ns}]}}
+  host_bandwidth: 0
 clients: # named by R and W
   - {name: one_one, count: 40, nodes: n4, rate: 16, gaps: even, start: 2s, keys: 20000, mix: {set: 1}, read_after: {low: 1s, high: 1.8s}}
   - {name: one_two, count: 40, nodes: n4, rate: 16, gaps: even, start: 2s, key_prefix: "r1w2:", keys: 20000, mix: {set: 1}, read_after: {low: 1s, high: 1.8s}}

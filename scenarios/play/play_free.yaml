@@ -1,6 +1,5 @@
 # The cluster on which the playground opens. Its ring is small enough to be drawn in full.
 name: play_free
-edition: 2
 proves: Dunlin keeps its guarantees, whatever the player does
 duration: 30s
 cluster:

@@ -1,6 +1,5 @@
 # A challenge of the playground. It begins without fallbacks, which the player has to turn on.
 name: play_hints
-edition: 2
 proves: Dunlin keeps its guarantees, whatever the player does
 duration: 30s
 cluster:

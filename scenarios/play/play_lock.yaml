@@ -1,7 +1,6 @@
 # A challenge of the playground. It relies on leases that outlast the play but not a clock step of
 # an hour, and on two locks that have the same first replica.
 name: play_lock
-edition: 2
 proves: Dunlin keeps its guarantees, whatever the player does
 duration: 30s
 cluster:

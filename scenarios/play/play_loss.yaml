@@ -1,6 +1,5 @@
 # A challenge of the playground. Anti-entropy refills a wiped disk while any copy is left.
 name: play_loss
-edition: 2
 proves: Dunlin keeps its guarantees, whatever the player does
 duration: 30s
 cluster:

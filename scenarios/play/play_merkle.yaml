@@ -1,6 +1,5 @@
 # A challenge of the playground. Hints and read repair are off, so only anti-entropy repairs.
 name: play_merkle
-edition: 2
 proves: Dunlin keeps its guarantees, whatever the player does
 duration: 30s
 cluster:

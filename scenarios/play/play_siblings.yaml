@@ -1,6 +1,5 @@
 # A challenge of the playground. It relies on R = W = 1, so that a lone replica reads and writes.
 name: play_siblings
-edition: 2
 proves: Dunlin keeps its guarantees, whatever the player does
 duration: 30s
 cluster:

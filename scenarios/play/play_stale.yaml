@@ -1,6 +1,5 @@
 # A challenge of the playground. It relies on sloppy quorums, and on spare nodes as fallbacks.
 name: play_stale
-edition: 2
 proves: Dunlin keeps its guarantees, whatever the player does
 duration: 30s
 cluster:

@@ -3,7 +3,6 @@
 #
 # Predicted: nothing happens: every request is answered at once, and no read is stale.
 name: cloudflare_leap_second
-edition: 2
 proves: clocks that step back by a second cost nothing
 duration: 5s
 clients: [{count: 3, rate: 300, node: any, keys: 20, stored: true, mix: {get: 1, set: 1}}]

@@ -9,7 +9,6 @@
 # clock a value of 500 bytes exceeds `inline_value`, which takes a second read. So the disks carry
 # 1,333 requests, which the ramp passes after 0.6 s. At a steady 1,000 they are 76 % busy.
 name: discord_network_disks
-edition: 2
 proves: with four readers, network disks saturate at about 1,300 uncached reads a second
 duration: 3s
 cluster: {store: {cache: 64KiB}}

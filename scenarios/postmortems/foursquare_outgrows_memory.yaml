@@ -4,7 +4,6 @@
 # Predicted: the cache holds a tenth. Each disk is asked for 600 * 2/3 * 0.9 = 360 reads a second
 # and gives 200, so it is saturated throughout and at most 60 % are answered.
 name: foursquare_outgrows_memory
-edition: 2
 proves: scattered reads beyond the cache overwhelm disks of 200 operations a second
 duration: 10s
 cluster: {store: {cache: 1MiB}}

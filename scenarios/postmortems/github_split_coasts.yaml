@@ -7,7 +7,6 @@
 # Found: 39 to 42 s. Each coast reads a key only every 5 s, so the stalest read can fall some
 # seconds short of the partition.
 name: github_split_coasts
-edition: 2
 proves: both coasts serve through a partition of 43 s, and keep every write
 duration: 55s
 cluster:

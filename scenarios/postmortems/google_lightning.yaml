@@ -4,7 +4,6 @@
 # Predicted: each of four cuts loses what no replica has synced, at most a second of writes: 20 to
 # 400 in all.
 name: google_lightning
-edition: 2
 proves: each power cut of all nodes loses at most a second of writes
 duration: 16s
 cluster: {store: {sync: interval, sync_interval: 1s}}

@@ -9,7 +9,6 @@
 # repair asks all replicas, so a read costs its coordinator three steps and two replicas one each.
 # The file now has 800, which makes 67 % and 120 %, and bounds the median.
 name: mailgun_one_server
-edition: 2
 proves: a load that three coordinators carry saturates one
 duration: 4s
 cluster: {step_cost: 500us}

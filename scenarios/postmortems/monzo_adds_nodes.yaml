@@ -5,7 +5,6 @@
 # Predicted: no read finds nothing, and 99.9 % are answered, since former owners answer until the
 # data has moved.
 name: monzo_adds_nodes
-edition: 2
 proves: no read misses a stored key while three nodes join nine
 duration: 8s
 cluster: {nodes: 12, founders: 9}

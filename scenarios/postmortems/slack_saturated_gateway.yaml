@@ -4,7 +4,6 @@
 # Predicted: each write crosses once with 10 kB, so 1 MB a second carries 100 writes. The link is
 # saturated for the second half, 3 to 5 s, and p99 of writes exceeds 500 ms.
 name: slack_saturated_gateway
-edition: 2
 proves: a shared link of 1 MB a second saturates at 100 writes of 10 kB
 duration: 8s
 cluster:

@@ -4,7 +4,6 @@
 # Predicted: nothing is lost and 99.9 % are answered. The slowest read takes one to three timeouts
 # of its client.
 name: sydney_zone_loses_power
-edition: 2
 proves: a zone without power costs a few timeouts, and no write
 duration: 12s
 cluster:

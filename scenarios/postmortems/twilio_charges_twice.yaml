@@ -4,7 +4,6 @@
 # Predicted: the 90 increments of the first 1.8 s of the stall time out, and each is sent once more:
 # 70 to 110 may count twice.
 name: twilio_charges_twice
-edition: 2
 proves: increments that are retried during a stall may count twice
 duration: 6s
 clients: [{nodes: n1, rate: 50, timeout: 200ms, retries: 1, keys: 100, mix: {incr: 1}}]

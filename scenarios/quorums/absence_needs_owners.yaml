@@ -1,7 +1,6 @@
 # Proves that only the owners of a key can say that it is not there: three of five nodes are dead,
 # and the stand-ins hold nothing. A read must show a key that exists, or fail.
 name: absence_needs_owners
-edition: 2
 proves: a key that exists never reads as absent, however many of its owners are dead
 duration: 20s
 converge_within: 60s

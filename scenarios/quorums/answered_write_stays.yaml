@@ -3,7 +3,6 @@
 # client that has seen neither writes k0 on n2. The first write is now to come after that one, and
 # its place is taken: the SET must stay where it is.
 name: answered_write_stays
-edition: 2
 proves: a write that waits for a later timestamp does not take an answered one along
 duration: 1s
 cluster:

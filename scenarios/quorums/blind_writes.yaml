@@ -2,7 +2,6 @@
 # sides of a partition, through crashes, lost connections and retries, with clocks apart, leave one
 # value or none in every reply and on every replica.
 name: blind_writes
-edition: 2
 proves: plain SET and DEL never leave siblings
 duration: 12s
 converge_within: 60s

@@ -2,7 +2,6 @@
 # silent, behind or empty, and while partitions move. Hints and read repair are off, so a replica
 # that has missed a write stays behind for seconds. Flushes at the end must leave no key.
 name: cluster_scan
-edition: 2
 proves: a walk over all keys skips none and shows no deleted one, whatever the replicas have missed
 duration: 20s
 converge_within: 60s

@@ -2,7 +2,6 @@
 # node which gave it: n2 and n3 cannot reach each other from the first moment on, and know of each
 # other's secrets only what n1 tells them.
 name: context_of_a_stranger
-edition: 2
 proves: a node takes a context from a node that it has never met
 duration: 6s
 cluster:

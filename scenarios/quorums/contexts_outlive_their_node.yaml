@@ -1,7 +1,6 @@
 # All nodes seal contexts with the oldest secret that they have heard of. Here it is that of n1,
 # which goes away before all others start anew. They must have kept it: nobody can tell them.
 name: contexts_outlive_their_node
-edition: 2
 proves: a context is good after a restart of all nodes, also when the node whose secret seals it is away
 duration: 9s
 cluster:

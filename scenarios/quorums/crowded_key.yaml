@@ -2,7 +2,6 @@
 # fills the key up with values of clients that never merge, and together they have more than any of
 # them would take.
 name: crowded_key
-edition: 2
 proves: replicas agree, however many siblings the sides of a partition bring together
 duration: 12s
 converge_within: 60s

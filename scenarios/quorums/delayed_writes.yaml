@@ -4,7 +4,6 @@
 # client touches these keys any more. Other nodes are awake, but commands for them wait in a link
 # that stands still. Clocks are apart by seconds, ahead and late.
 name: delayed_writes
-edition: 2
 proves: a write that is carried out late takes nothing from what came after it
 duration: 16s
 converge_within: 60s

@@ -3,7 +3,6 @@
 # told that the SET is in doubt, and sets k0 again on n2. The DSET is now to come after that one,
 # and its place is taken: the first SET must stay where it is.
 name: doubtful_write_stays
-edition: 2
 proves: a write that waits for a later timestamp does not take one along that is in doubt
 duration: 1s
 cluster:

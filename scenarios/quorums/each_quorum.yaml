@@ -2,7 +2,6 @@
 # one of them is down, writes are refused, though more than half of all replicas live. Local reads
 # go on.
 name: each_quorum
-edition: 2
 proves: the quorum each acknowledges no write that a data centre has missed
 duration: 14s
 converge_within: 60s

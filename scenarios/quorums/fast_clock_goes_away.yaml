@@ -4,7 +4,6 @@
 # is killed before n2 is back. Both nodes that are left have clocks behind what was given before.
 # What clients write now must still stand when n1 comes back.
 name: fast_clock_goes_away
-edition: 2
 proves: timestamps never go back, also when the fastest clock is away and all others start anew
 duration: 8800ms
 cluster:

@@ -1,7 +1,6 @@
 # Proves that a key can have three replicas in each of five regions: while one region is cut off or
 # down, no request in the others fails or leaves its region, and afterwards all hold the same.
 name: five_regions
-edition: 1
 proves: with three replicas in each of five regions, the loss of one fails no request in the others
 duration: 9s
 converge_within: 60s

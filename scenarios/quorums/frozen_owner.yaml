@@ -2,7 +2,6 @@
 # until they suspect it, but two owners of each key are well. Each client has keys of its own, so a
 # write in doubt or out of order has no other cause.
 name: frozen_owner
-edition: 2
 proves: writes through healthy nodes succeed, in order, while an owner is frozen
 duration: 9s
 cluster:

@@ -2,7 +2,6 @@
 # an owner that never pauses. They are hedged to another owner, and their clients write on. Each
 # key has one writer, so nothing but such a late copy can bring an older value back.
 name: hedged_copy_delayed
-edition: 2
 proves: a hedged write is answered early, and its late copy passes no later write of its client
 duration: 5s
 cluster:

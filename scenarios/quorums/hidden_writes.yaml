@@ -3,7 +3,6 @@
 # SET is hidden until it is repeated with a later timestamp. Clients that read on n1
 # meanwhile, and write with that context, have not seen it.
 name: hidden_writes
-edition: 2
 proves: a context covers no write that waits for its later timestamp
 duration: 6s
 cluster:

@@ -3,7 +3,6 @@
 # not heard of. Caches and memtables are so small that most replicas must read the key from the disk
 # first, and only then can say that they hold something newer.
 name: late_writes_wait
-edition: 2
 proves: a write that waits for a replica's disk still gets its later timestamp
 duration: 6s
 cluster:

@@ -1,7 +1,6 @@
 # Proves that a data centre with quorums of its own needs no other one: while the other one is cut
 # off or down, no request here fails, and afterwards both hold the same.
 name: local_quorums
-edition: 1
 proves: with local quorums, the loss of one data centre fails no request in the other
 duration: 14s
 converge_within: 60s

@@ -3,7 +3,6 @@
 # that the context did not cover would stay beside the next write, and after 64 of them the key
 # would take no more. Values are so large that a growing key would be noticed.
 name: lone_writer
-edition: 2
 proves: a client that always passes on the context of its last write leaves nothing behind, however often it deletes and writes a key
 duration: 12s
 cluster:

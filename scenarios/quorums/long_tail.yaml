@@ -1,7 +1,6 @@
 # Many reads of few keys over a network on which some messages take very long, and a partition that
 # leaves clients on both sides.
 name: long_tail
-edition: 2
 proves: strict quorums and plain writes stand a network with a long tail and a partition
 duration: 20s
 converge_within: 60s

@@ -2,7 +2,6 @@
 # answer, and the distance takes 80 ms there and back. Clients reach every node of their data
 # centre, also those that own nothing of a key.
 name: near_replicas
-edition: 1
 proves: requests that near replicas can answer do not wait for far ones
 duration: 10s
 converge_within: 60s

@@ -1,6 +1,5 @@
 # Three applications use the same names in three databases, and one of them clears its own.
 name: numbered_databases
-edition: 2
 proves: no command, walk, flush or repair takes a key of one database for that of another
 duration: 5s
 cluster:

@@ -2,7 +2,6 @@
 # the time, with such writes in their hands: before they stored them, after, and after they had sent
 # them on. Clients speak to nodes that live, and no two of them write one key.
 name: owner_dies_with_a_write
-edition: 2
 proves: a SET or DEL succeeds although the owner that took it is killed
 duration: 9s
 cluster:

@@ -1,7 +1,6 @@
 # Proves that a node which stands still before it takes clients knows the commands that lay in its
 # sockets meanwhile for old ones. It had just started, and waited for a peer that did not answer.
 name: pause_while_opening
-edition: 2
 proves: a node that stood still before it took clients writes nothing that they gave up long ago
 duration: 20s
 converge_within: 60s

@@ -2,7 +2,6 @@
 # other node has noticed yet, stand-ins could make up any W and R on the larger side. Clients that
 # ask for all three owners must be told no; the others go on.
 name: primary_quorums
-edition: 2
 proves: stand-ins count towards W and R, and never towards PW and PR
 duration: 12s
 converge_within: 60s

@@ -2,7 +2,6 @@
 # notices, which only it has, and loses its disk. What it had acknowledged must be on other nodes;
 # all other writes it must have called in doubt.
 name: quorum_counts_copies
-edition: 2
 proves: an acknowledgement stands for W copies
 duration: 10s
 converge_within: 60s

@@ -1,7 +1,6 @@
 # A write crosses the distance to another data centre once, and the node that gets it passes it on.
 # When that node stands still, and nobody has noticed yet, the others there must be asked directly.
 name: relay_stands_still
-edition: 2
 proves: a write reaches a data centre in which the node that would pass it on stands still
 duration: 10s
 converge_within: 60s

@@ -7,7 +7,6 @@
 # The stranger has never seen "a". If its context covered "a", because "b" took its place on n1,
 # then "d" would remove "a" from n2. The reader would find neither "b" on n1 nor "a" on n2.
 name: seen_is_what_was_shown
-edition: 2
 proves: whoever writes after its own write removes nothing that it has not seen
 duration: 2s
 cluster:

@@ -2,7 +2,6 @@
 # one of which has a late clock: most of these writes meet a newer one, and get a later timestamp
 # when others have superseded them already.
 name: sets_that_meet
-edition: 2
 proves: a key that many clients set at once is never empty
 duration: 10s
 cluster:

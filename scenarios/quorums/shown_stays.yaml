@@ -2,7 +2,6 @@
 # write, processes are killed all the time, and readers look for what has just been written. A
 # replica that showed a value before its own log had it would forget the value when it is killed.
 name: shown_stays
-edition: 2
 proves: what one read has shown the next one shows too, whichever process was killed in between
 duration: 8s
 cluster:

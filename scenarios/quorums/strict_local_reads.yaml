@@ -3,7 +3,6 @@
 # hold it before the answer, or the next read asks the two that have yet to get it. A reader that
 # speaks to no owner of the key gets no help from a copy there.
 name: strict_local_reads
-edition: 2
 proves: what one strict read has shown, no later one in its data centre misses
 duration: 8s
 converge_within: 60s

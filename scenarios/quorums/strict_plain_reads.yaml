@@ -2,7 +2,6 @@
 # put into one line with its SETs and DELs. Each key has one writer, so no two writes meet. Nodes
 # are far apart, so that many reads see a write on its way.
 name: strict_plain_reads
-edition: 2
 proves: one order explains all that clients see of a key with one writer
 duration: 8s
 converge_within: 60s

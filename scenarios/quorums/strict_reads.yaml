@@ -4,7 +4,6 @@
 # replica that has nothing must not hide what another has. A strict write asks a quorum first, so
 # the first cuts wait until a write has been minted.
 name: strict_reads
-edition: 2
 proves: what one strict read has shown, no later one misses
 duration: 14s
 converge_within: 60s

@@ -1,7 +1,6 @@
 # Proves that a strict read succeeds although the node that coordinates it has a full disk. That
 # node would have to repair itself before it answers, has no space for that, and learns so at once.
 name: strict_reads_full_disk
-edition: 2
 proves: when the node that coordinates a strict read has a full disk, the other owners answer
 duration: 10s
 converge_within: 60s

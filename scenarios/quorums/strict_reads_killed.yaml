@@ -2,7 +2,6 @@
 # that writes lie in memory which no log takes, and all processes are killed before there is space
 # again.
 name: strict_reads_killed
-edition: 2
 proves: what a strict read has shown outlives a kill of all processes, also when disks were full
 duration: 10s
 converge_within: 60s

@@ -1,6 +1,5 @@
 # A write with a fast clock lies on n1 and n2. n2 loses its disk, and a second write asks n2 and n3.
 name: strict_write_after_wipe
-edition: 2
 proves: an emptied replica does not let a strict write lose to an earlier one
 duration: 8s
 cluster:

@@ -2,7 +2,6 @@
 # readers follow each other quickly. A write that took effect twice would be read, replaced by a
 # rival, and read again.
 name: strict_writers_overlap
-edition: 2
 proves: readers of a strict key never see a, b, a
 duration: 2500ms
 cluster:

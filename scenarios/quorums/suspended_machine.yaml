@@ -1,7 +1,6 @@
 # A suspended machine's monotonic clock stands still, so none of its deadlines is missed. Its
 # clients give up and write through other nodes. Their old commands are still in its sockets.
 name: suspended_machine
-edition: 2
 proves: a node whose machine was suspended applies no write that its client gave up long ago
 duration: 10s
 cluster:

@@ -3,7 +3,6 @@
 # round, while other clients write the same keys with and without a context. Disks that are full for
 # a while refuse some of the repeats.
 name: two_rounds_meet
-edition: 2
 proves: writes that overtake each other leave what was acknowledged last, and no key loses all
 duration: 8s
 cluster:

@@ -3,7 +3,6 @@
 # read and write the same few keys meanwhile, with contexts and without, by clocks that differ.
 # Handing over is slow, so that they see the first copy and replace it before the second is minted.
 name: write_handed_twice
-edition: 2
 proves: a write that two owners carry out counts once, and does not undo what came after it
 duration: 5500ms
 cluster:

@@ -2,7 +2,6 @@
 # writes that were forwarded to them are hedged. Others read and write the same few keys meanwhile,
 # with contexts and without, by clocks that differ.
 name: write_hedged
-edition: 2
 proves: a hedged write counts once, and does not undo what came after it
 duration: 5500ms
 cluster:

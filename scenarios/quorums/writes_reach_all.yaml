@@ -3,7 +3,6 @@
 # does not ask for agreement, because nothing would bring it about. The plain writes meet, so some
 # owners hold a newer one first, and must be given the older one all the same.
 name: writes_reach_all
-edition: 2
 proves: in a healthy cluster every owner gets every write directly
 duration: 10s
 converge_within: 2s

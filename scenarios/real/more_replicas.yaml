@@ -10,7 +10,7 @@ cluster:
   handoff_interval: 200ms
   anti_entropy_interval: 200ms
 clients:
-  - {name: writer, stop: 2s, keys: 200, preload: true}
+  - {name: writer, keys: 200, preload: true}
   - {name: reader, count: 3, start: 2s, rate: 60, keys: 200, mix: {get: 1}}
 faults:
   - {at: 2s, kind: keyspaces, cluster: {keyspace: {n: 3, r: 2, w: 2}}}

@@ -1,7 +1,6 @@
 # Proves that an exchange sends little to find out what differs, however many keys lie beside it.
 # One node misses 500 new and changed keys of some thousand, and only the trees tell.
 name: cost_of_a_difference
-edition: 2
 proves: what differs costs at most 50 bytes a key beside its data
 duration: 8s
 converge_within: 60s

@@ -2,7 +2,6 @@
 # wants requests to be given up soon: a request may take 250 ms here, and a link needs 400 ms to
 # open and greet.
 name: distant_nodes
-edition: 2
 proves: nodes link and repair however soon requests are given up
 duration: 16s
 converge_within: 60s

@@ -2,7 +2,6 @@
 # many partitions has few keys: 10 ms lie between question and answer, and it has 600 ms for all.
 # No other repair helps.
 name: distant_refill
-edition: 2
 proves: a lost disk is refilled over a long way in few round trips, however small the partitions are
 duration: 8s
 converge_within: 600ms

@@ -2,7 +2,6 @@
 # leaf with one write. Clients go on writing meanwhile, siblings and deletes too, so some leaves are
 # not empty when their keys come. The node loses its power once more before it has them all.
 name: full_leaves_refilled
-edition: 2
 proves: keys that fill an empty leaf at once replace nothing that clients wrote meanwhile
 duration: 3s
 cluster:

@@ -2,7 +2,6 @@
 # a single owner of a key and a stand-in acknowledge its writes, then the owner's disk is lost for
 # good. The room for hints is so small that some are refused, and those must not be counted.
 name: hint_counts_as_copy
-edition: 2
 proves: a write that an owner and a stand-in acknowledged survives the loss of the owner
 duration: 10s
 converge_within: 60s

@@ -3,7 +3,6 @@
 # Nothing else brings the writes back. They begin once the member is down, so that it has none that
 # the others lack.
 name: hint_delivery_crash
-edition: 2
 proves: a delivered hint survives a power loss of the member that got it
 duration: 11s
 converge_within: 60s

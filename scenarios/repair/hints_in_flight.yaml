@@ -3,7 +3,6 @@
 # keys that they are delivering, over slow links. Anti-entropy and read repair are off, and no
 # client reads.
 name: hints_in_flight
-edition: 2
 proves: a write that joins a hint under way is delivered too
 duration: 8s
 converge_within: 60s

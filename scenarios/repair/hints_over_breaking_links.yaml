@@ -2,7 +2,6 @@
 # hints in the first partition than the next link can carry. A pass that began at the first hint
 # each time would never reach the one for k0.
 name: hints_over_breaking_links
-edition: 2
 proves: the delivery of hints goes on where its link has broken
 duration: 20s
 converge_within: 60s

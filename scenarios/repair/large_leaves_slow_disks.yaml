@@ -1,7 +1,6 @@
 # A scale model of a large node, where reading one set of Merkle leaves takes minutes. The values
 # lie beside their keys, so no summary helps. n2 misses some writes, and gets no hints.
 name: large_leaves_slow_disks
-edition: 2
 proves: a session that advances does not time out, however long its peer reads
 duration: 20s
 converge_within: 20m

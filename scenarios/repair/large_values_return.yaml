@@ -2,7 +2,6 @@
 # takes its link a second: with the default timings, and with every mechanism that repairs at work
 # on the same links.
 name: large_values_return
-edition: 2
 proves: large values reach a node that stood still, over links that need a second for each
 duration: 60s
 converge_within: 300s

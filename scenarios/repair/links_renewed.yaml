@@ -2,7 +2,6 @@
 # so requests are always on their way on them. In the second half a member is down, and every
 # request needs the one link that is left: some are refused then, but none is in doubt.
 name: links_renewed
-edition: 2
 proves: a node that replaces a link leaves no write or increment in doubt
 duration: 9s
 cluster:

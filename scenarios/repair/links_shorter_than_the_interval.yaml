@@ -1,7 +1,6 @@
 # Only anti-entropy can bring n2 the write that it has missed. Its link to n1 is cut more often than
 # a session is due, so the wait for one must not begin again with each link.
 name: links_shorter_than_the_interval
-edition: 2
 proves: anti-entropy runs although no link lasts for half of its interval
 duration: 20s
 cluster:

@@ -1,7 +1,6 @@
 # Proves that a node which has lost its disk gets most of its keys once. Two peers have all of them,
 # and it asks both at the same time, from opposite ends: what both bring is little.
 name: lost_disk_refilled_once
-edition: 2
 proves: a lost disk is refilled by each key once, and not by each peer anew
 duration: 8s
 converge_within: 90s

@@ -1,7 +1,6 @@
 # Proves that a member that knows the password can end no other node, whatever it sends. Members are
 # trusted with data, so the oracles do not judge what its lies do to data. No client speaks to it.
 name: lying_member
-edition: 2
 proves: nothing that a member says ends a node
 duration: 12s
 converge_within: 120s

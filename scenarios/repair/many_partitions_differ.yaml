@@ -2,7 +2,6 @@
 # a few keys that one node misses, so the roots of all trees and the sums over most are sent. Two
 # exchanges that find nothing count, too: those of the first moments of the cluster.
 name: many_partitions_differ
-edition: 2
 proves: few keys that differ in each of many partitions cost at most 50 bytes beside their data
 duration: 8s
 converge_within: 60s

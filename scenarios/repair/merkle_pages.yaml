@@ -3,7 +3,6 @@
 # and the exchanges at intervals are off: what the node does not fetch in the one exchange that it
 # owes its peer, nothing brings later.
 name: merkle_pages
-edition: 2
 proves: an exchange of many pages brings back every key
 duration: 8s
 converge_within: 90s

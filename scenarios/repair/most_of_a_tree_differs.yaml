@@ -2,7 +2,6 @@
 # changes to the keys of two large trees, of which it has older versions. Then fewer leaves are
 # compared at a time.
 name: most_of_a_tree_differs
-edition: 2
 proves: an exchange finds every key when more differs than one answer can tell
 duration: 8s
 converge_within: 30s

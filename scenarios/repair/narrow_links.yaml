@@ -1,7 +1,6 @@
 # Proves that a value arrives although its link takes far longer for it than a node waits for an
 # answer. A node that took the link for dead meanwhile would begin anew for ever.
 name: narrow_links
-edition: 2
 proves: a value arrives, however long its link takes for it
 duration: 20s
 converge_within: 300s

@@ -1,7 +1,6 @@
 # Proves that an exchange of trees waits for a value as long as a narrow link takes for it, also
 # where requests are given up soon. Nothing else repairs.
 name: narrow_links_trees
-edition: 2
 proves: an exchange waits for a value, however long its link takes for it
 duration: 20s
 converge_within: 300s

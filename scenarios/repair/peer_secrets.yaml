@@ -2,7 +2,6 @@
 # three replicas, so a link that closed during a change would fail a request. After two changes, a
 # copy of a member with a wrong secret takes that member's address.
 name: peer_secrets
-edition: 2
 proves: a change of the secret fails no request, and a node with a wrong one never links
 duration: 9s
 

@@ -1,7 +1,6 @@
 # A new keyspace with another n makes each node recount all partitions, which takes seconds on these
 # disks. One node loses its power three times meanwhile. A scrub then checks its trees.
 name: recount_outlasts_restarts
-edition: 2
 proves: a recount goes on where a restart has interrupted it, and leaves right trees
 duration: 40s
 converge_within: 5m

@@ -4,7 +4,6 @@
 # forgotten all the while, but for those of which a damaged node no longer knows whether it has all
 # that they took away.
 name: recount_under_load
-edition: 2
 proves: writes may come while a partition is counted anew
 duration: 16s
 converge_within: 60s

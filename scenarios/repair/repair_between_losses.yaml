@@ -2,7 +2,6 @@
 # loss is survived too. Three disks fail in turn, more than any write was acknowledged by. Nobody
 # reads or writes meanwhile: only repair can save the keys.
 name: repair_between_losses
-edition: 2
 proves: lost copies are restored in time, so disks that fail in turn lose nothing
 duration: 27s
 cluster:

@@ -1,7 +1,6 @@
 # A session asks about 4,096 partitions in 16 round trips of 100 ms, and no link lasts that long.
 # The tombstone can go only when a whole session has ended.
 name: sessions_outlast_their_links
-edition: 2
 proves: a session goes on where its link has broken, so tombstones are still collected
 duration: 30s
 cluster:

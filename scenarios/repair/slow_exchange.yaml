@@ -2,7 +2,6 @@
 # request may take: a node that gave it up would ask for the same keys again, while the answers to
 # its first question are still on their way. Nothing else repairs.
 name: slow_exchange
-edition: 2
 proves: an exchange brings back large values over a link that needs many request timeouts for them
 duration: 30s
 converge_within: 200s

@@ -2,7 +2,6 @@
 # after handoff_interval, and a node that sent the hints again by then would keep the links full for
 # ever. Nothing else repairs.
 name: slow_links
-edition: 2
 proves: hints arrive on links that take longer for them than handoff_interval
 duration: 30s
 converge_within: 90s

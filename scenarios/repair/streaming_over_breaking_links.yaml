@@ -1,7 +1,6 @@
 # n2 loses its disk and fetches its only partition again. That takes ten seconds, and no link lasts
 # for one. If each link began at the first key, n2 would get the same keys for ever.
 name: streaming_over_breaking_links
-edition: 2
 proves: streaming goes on where its link has broken
 duration: 25s
 cluster:

@@ -2,7 +2,6 @@
 # it: exchanges at intervals, handoff and read repair are off, so that only the exchanges which the
 # node itself begins can bring anything back, over more partitions than fit in one message.
 name: wiped_node_asks
-edition: 2
 proves: a wiped node gets all its partitions back by asking for them
 duration: 8s
 converge_within: 60s

@@ -2,7 +2,6 @@
 # Keys are deleted too, and each node collects their tombstones at its own time.
 # The keys are loaded before the first periodic session.
 name: writes_in_flight
-edition: 2
 proves: large leaves are not repaired for writes in flight, or for collected tombstones
 duration: 120s
 cluster: {nodes: 3, partitions: 1, scrub_interval: 0, anti_entropy_interval: 8s}

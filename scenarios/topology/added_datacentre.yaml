@@ -2,7 +2,6 @@
 # the keyspace gets two replicas there, with quorums of its own. Clients of the first data centre
 # notice nothing, and in the end the second one can do without the first.
 name: added_datacentre
-edition: 2
 proves: a data centre is added to a cluster under load, and then holds all data by itself
 duration: 24s
 converge_within: 60s

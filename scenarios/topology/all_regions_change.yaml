@@ -1,7 +1,6 @@
 # Proves that the longest list of owners works: all 15 replicas of each key move to five other
 # regions at once, so that it has 30 owners meanwhile, and nodes fail during the move.
 name: all_regions_change
-edition: 2
 proves: a key keeps its promises while all of its 15 replicas move
 duration: 5s
 converge_within: 120s

@@ -2,7 +2,6 @@
 # again and again while a cluster has data and under faults. After the last change a node loses its
 # disk. Drawn anew for each seed.
 name: changing_settings
-edition: 2
 proves: keys survive any change of their number of replicas and of their keyspace
 duration: 20s
 converge_within: 120s

@@ -2,7 +2,6 @@
 name: clients_leave_a_cut_off_node
 proves: Sentinel and cluster clients are served again within 10 s of a partition
 duration: 101s
-edition: 2
 cluster: {partitions: 64, nodes: 3}
 clients:
   - &client {name: events, discovery: sentinel_events, count: 6, failover: false, retries: 0,

@@ -3,7 +3,6 @@
 # files alone, two nodes by the command alone, and all again. A change of weights first makes the
 # saved map count.
 name: copies_and_moves
-edition: 2
 proves: a copy or a second cluster never links with a member, and addresses can change
 duration: 14s
 

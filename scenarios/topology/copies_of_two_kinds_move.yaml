@@ -2,7 +2,6 @@
 # copy gets the other keys, too: of these it knows nothing yet, and must not take what it lacks for
 # deleted.
 name: copies_of_two_kinds_move
-edition: 2
 proves: an owner of some keys of a partition that gets the others takes none of them for deleted
 duration: 8s
 cluster:

@@ -2,7 +2,6 @@
 # takes long to sync, and has the only copy of its keys. The power fails while their keyspace
 # changes, and leaves nothing that was not synced.
 name: durable_writes_move
-edition: 2
 proves: what waits for a disk when a map comes is acknowledged with DW only once it is durable
 duration: 9s
 converge_within: 120s

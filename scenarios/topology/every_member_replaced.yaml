@@ -1,7 +1,6 @@
 # Proves that a cluster outlives all its machines: three members become five, and then three others.
 # In the end no founder is left, and every key is where the new members look for it.
 name: every_member_replaced
-edition: 2
 proves: a cluster of three that grows to five and shrinks to three others keeps every write
 duration: 20s
 converge_within: 60s

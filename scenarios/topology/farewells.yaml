@@ -2,7 +2,6 @@
 # slow and disks quick, so its store is closed long before the last requests of its peers arrive.
 # Clients speak to nodes that never stop, and one node is away at a time.
 name: farewells
-edition: 2
 proves: a node that stops leaves no other node with a request in doubt, however far its peers are
 duration: 14s
 converge_within: 60s

@@ -1,7 +1,6 @@
 # Proves that hints do not stay for ever when their member owns the keys no more: a node is away,
 # and before it has its hints the keyspace gets fewer replicas.
 name: fewer_owners
-edition: 2
 proves: hints for a member that is no owner any more are given up
 duration: 12s
 converge_within: 60s

@@ -2,7 +2,6 @@
 # before anybody asked for a map. Each has begun a new life, and votes only when a map names it. A
 # first map that named one of them alone would be the last one.
 name: first_change_late
-edition: 2
 proves: a cluster whose founders have all lost their disks can still be changed
 duration: 25s
 converge_within: 60s

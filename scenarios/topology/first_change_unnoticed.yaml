@@ -1,7 +1,6 @@
 # Proves that a member goes on answering reads if it skips the map in which a cluster's first change
 # is planned. Only voters hear of each map at once, so in a cluster of more than seven some do.
 name: first_change_unnoticed
-edition: 2
 proves: the first change of a large cluster fails no read
 duration: 4s
 cluster:

@@ -2,7 +2,6 @@
 # them without its peers, which refuse connections for a moment longer, so it lets the clients wait.
 # They have no other node to go to.
 name: first_one_back
-edition: 2
 proves: a node whose peers start a little later serves all its clients, and refuses none
 duration: 8s
 cluster:

@@ -1,7 +1,6 @@
 # Most voters lose their disks at once, perhaps while partitions move. No map can be agreed on after
 # that, until an administrator forces one. Then the changes go on, and end.
 name: forced_map
-edition: 2
 proves: a forced map frees a cluster whose voters have lost their disks, in each phase of a move
 duration: 5s
 cluster:

@@ -2,7 +2,6 @@
 # partition moves to a fourth node, that one may hold the partition before its time. If its answer
 # counted, a read could do without the owner that has the write.
 name: former_owners_answer
-edition: 2
 proves: while partitions move, reads miss no write that one of the former owners has
 duration: 8s
 converge_within: 60s

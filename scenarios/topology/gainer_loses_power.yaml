@@ -1,7 +1,6 @@
 # A keyspace grows, and brings n5 more keys of a partition that it knows well. It gets them late,
 # and loses its power soon after. It must not call writes superseded that it has merely lost.
 name: gainer_loses_power
-edition: 2
 proves: a move waits until the keys that it brought are on disk
 duration: 9s
 cluster:

@@ -3,7 +3,6 @@
 # lost, one after the other; the copies that were there before the change are gone then, and those
 # that the change brought must have been whole.
 name: grown_keyspace
-edition: 2
 proves: a keyspace with a greater n has all its copies soon, and can lose the old ones
 duration: 34s
 converge_within: 60s

@@ -1,7 +1,6 @@
 # Proves the same as grows_by_itself whatever else happens: nodes arrive while operators plan and
 # commit changes of their own, and members and joiners crash, pause and lose their disks.
 name: grows_among_faults
-edition: 2
 proves: plans of joins are committed only when due, beside operators and under faults
 duration: 14s
 converge_within: 120s

@@ -2,7 +2,6 @@
 # for one member that is short of memory and one that is refilled. n6 dies while it waits, and n7
 # comes while an operator plans to remove n1.
 name: grows_by_itself
-edition: 2
 proves: the cluster commits plans of joins by itself, when the joiners answer and all are healthy
 duration: 55s
 converge_within: 30s

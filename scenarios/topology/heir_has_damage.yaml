@@ -2,7 +2,6 @@
 # has lost newer keys for good, because the keyspace `other` has one copy of each. The hint is in
 # what is left there. So it has changed hands, and the change of shape goes on.
 name: heir_has_damage
-edition: 2
 proves: members can be given up although a disk has lost what nobody can give back
 duration: 2s
 converge_within: 60s

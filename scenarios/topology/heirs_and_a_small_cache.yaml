@@ -1,7 +1,6 @@
 # The others keep many large writes for n2, which is lost. Their heirs are to get all of them before
 # partitions change hands. With a cache of a few blocks, each look at the store has to wait.
 name: heirs_and_a_small_cache
-edition: 2
 proves: writes that are kept for a lost member reach its heirs, however small the cache is
 duration: 6s
 converge_within: 60s

@@ -3,7 +3,6 @@
 # passed on anew where that changes their heirs. Then n2 leaves as well, and others are the heirs:
 # they must get these writes.
 name: heirs_change
-edition: 2
 proves: a write that is kept for a member that leaves reaches its heirs, also when these change
 duration: 7s
 cluster:

@@ -1,7 +1,6 @@
 # A member leaves a sloppy keyspace, so all owners compare. The next owners of its partitions fetch
 # about 1,370 keys meanwhile. The links are slow, and no owner is to push these keys beside that.
 name: heirs_filled_once
-edition: 2
 proves: the keys of a leaver travel once, although all owners compare before it goes
 duration: 9s
 converge_within: 60s

@@ -1,7 +1,6 @@
 # n1 is down and leaves, and the others pass its hints on. The move cannot end, because n6 is down
 # too. Meanwhile its weight changes again and again, which gives only some partitions other owners.
 name: heirs_keep_their_hints
-edition: 1 # in which faults and other clients do not wait for a preload
 proves: a new map has hints passed on again only where it changes their heirs
 duration: 14s
 cluster:
@@ -10,7 +9,8 @@ cluster:
   suspect_after: 500ms
   dead_after: 500ms
 clients:
-  - {name: loader, nodes: n2, start: 2s, preload: true, keys: 1000}
+  - {name: loader, nodes: n2, start: 2s, stop: 3s, rate: 1000, gaps: even, keys: 1000,
+     distribution: sequential, mix: {set: 1}}
 faults:
   - {at: 1s, kind: crash, nodes: n1}
   - {at: 4s, kind: crash, nodes: n6}

@@ -1,7 +1,6 @@
 # n2 pauses for 150 ms about twice a second. Each pause outlasts hedge_after, so other nodes take
 # hints for it all the time, and at no moment are all of them delivered.
 name: hiccups_while_moving
-edition: 2
 proves: a node that pauses again and again keeps no join or removal from ending
 duration: 22s
 converge_within: 60s

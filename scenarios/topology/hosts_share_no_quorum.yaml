@@ -1,7 +1,6 @@
 # Each host has two or three nodes. Partitions move to nodes whose neighbours are their fallbacks,
 # while whole hosts are cut off. The oracles count the nodes of one host once.
 name: hosts_share_no_quorum
-edition: 2
 proves: no quorum rests on one machine, not even with fallbacks while partitions move
 duration: 12s
 cluster:

@@ -1,7 +1,6 @@
 # Clients go on writing a few keys while the dead n3 is replaced. So whenever n1 passes its hints
 # for n3 on, some of them have changed since it has read them.
 name: hot_hints_of_a_dead_member
-edition: 2
 proves: a dead member is replaced although its hints are written all the time
 duration: 9s
 cluster:

@@ -2,7 +2,6 @@
 # copies, quorums that move from reads to writes and back. Meanwhile a node joins, and the network
 # parts, nodes crash and lose their power, and clocks jump. Each read meets each write before it.
 name: keyspace_changes
-edition: 2
 proves: n, r and w of keyspaces change under load and faults, and each read meets each write
 duration: 18s
 converge_within: 120s

@@ -2,7 +2,6 @@
 # between. They must not believe afterwards that they know all its writes, or they call each of them
 # superseded.
 name: keyspace_taken_back
-edition: 2
 proves: a change of a keyspace that is taken back while partitions move loses nothing
 duration: 5s
 cluster:

@@ -1,7 +1,6 @@
 # Proves that no client notices when keyspaces get other promises: one copy becomes three, then
 # five, then two, while a node joins and another one leaves. Each request is answered.
 name: keyspaces_change_unnoticed
-edition: 2
 proves: no request fails because n, r and w change
 duration: 16s
 converge_within: 60s

@@ -1,7 +1,6 @@
 # Proves that a cluster of two can lose one of them by a change, although the other loses its power
 # just when both have agreed on it. The one that leaves must not be the only one that knows.
 name: last_word_of_a_leaver
-edition: 2
 proves: a member that leaves does not take the knowledge of its leaving along
 duration: 5s
 cluster:

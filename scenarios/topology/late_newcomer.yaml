@@ -1,7 +1,6 @@
 # Proves that a newcomer may come at any moment of another change: its partitions begin to move
 # after that. It may be the very member that has to end the other change.
 name: late_newcomer
-edition: 2
 proves: a newcomer that comes while others change hands holds up neither them nor itself
 duration: 8s
 converge_within: 30s

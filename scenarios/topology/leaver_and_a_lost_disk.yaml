@@ -1,7 +1,6 @@
 # With w = 2 a commit gives one dead leaver up: another owner has each write, too. Here that
 # other owner has lost its disk. The leaver has the last copies, and comes back with them.
 name: leaver_and_a_lost_disk
-edition: 2
 proves: a dead leaver is waited for when the owner that shared its writes has lost them
 duration: 7s
 cluster:

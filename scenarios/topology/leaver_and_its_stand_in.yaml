@@ -1,7 +1,6 @@
 # Two nodes are cut off with their clients, and make a sloppy quorum together. Both are removed
 # meanwhile.
 name: leaver_and_its_stand_in
-edition: 2
 proves: an owner and its stand-in that are removed while they are cut off lose no write
 duration: 7s
 cluster:

@@ -1,7 +1,6 @@
 # Only n1 and n2 have some writes. n2 is given up, and n1 is down when it is removed. The others
 # must wait for n1.
 name: leaver_beside_a_lost_member
-edition: 2
 proves: a member that is given up counts against the copies that a move can spare
 duration: 7s
 cluster:

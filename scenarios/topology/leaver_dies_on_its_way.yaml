@@ -1,7 +1,6 @@
 # n1 dies for good when it has heard that it leaves. The move waits, until the administrator repeats
 # the removal.
 name: leaver_dies_on_its_way
-edition: 2
 proves: a node that dies while it leaves holds the move until a repeated removal gives it up
 duration: 11s
 cluster:

@@ -2,7 +2,6 @@
 # is back it is to leave, and it dies when it has heard of that, but before the others have what it
 # took. They must wait for it: nobody else can give them its writes.
 name: leaver_dies_with_a_write
-edition: 2
 proves: a member that leaves and is dead is waited for when it may have the only copy of a write
 duration: 12s
 converge_within: 60s

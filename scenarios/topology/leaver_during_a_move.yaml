@@ -1,7 +1,6 @@
 # Only n1 and n2 have some writes. n1 stops, and n2 loses them with its power. Partitions begin to
 # move for another reason, and then n1 is removed. Those that move already must wait for n1, too.
 name: leaver_during_a_move
-edition: 2
 proves: an owner that is removed while its partition moves is not passed over on a doubtful word
 duration: 6s
 cluster:

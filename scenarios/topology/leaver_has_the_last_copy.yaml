@@ -1,7 +1,6 @@
 # With w = 1 a write may be on one owner alone, because messages to the others were lost. When that
 # owner leaves, no other one is new, and none would compare what it has.
 name: leaver_has_the_last_copy
-edition: 1 # in which a lost packet ends its connection
 proves: a member that leaves takes no acknowledged write with it, also if one copy was enough
 duration: 6s
 converge_within: 60s

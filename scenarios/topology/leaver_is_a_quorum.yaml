@@ -1,7 +1,6 @@
 # A node is removed while it is cut off with its clients, for longer than the administrator's
 # patience. Nothing would fence it once it is given up, and it can read or write alone.
 name: leaver_is_a_quorum
-edition: 2
 proves: with r or w of 1, no commit gives up a node that may only be cut off
 duration: 11s
 cluster:

@@ -1,7 +1,6 @@
 # All members run on one host, so each partition has one owner, whatever n and w say. One of them is
 # down when it is removed.
 name: leaver_is_the_only_owner
-edition: 2
 proves: a dead leaver is waited for when a partition has fewer owners than w
 duration: 8s
 cluster:

@@ -2,7 +2,6 @@
 # is away while n1 takes hints for it, n2 loses its disk, and n3 returns cut off from n1. That owns
 # nothing, and must wait for n3 all the same.
 name: leaver_keeps_hints
-edition: 2
 proves: a member that leaves delivers what it keeps for one that is out of reach before it goes
 duration: 14s
 converge_within: 60s

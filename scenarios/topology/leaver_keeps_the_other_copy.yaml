@@ -1,7 +1,6 @@
 # n2 takes writes with n1 as its stand-in. n1 owns nothing: there is one partition. It stops and is
 # removed, and n2 has lost its disk by then.
 name: leaver_keeps_the_other_copy
-edition: 2
 proves: a dead leaver is waited for when its hint may be all that is left of a write
 duration: 6s
 cluster:

@@ -1,7 +1,6 @@
 # With r = w = 1 a read may miss a write, but no write may be lost. A member is removed while it is
 # cut off with its clients, and acknowledges writes alone. The others must wait for it.
 name: leaver_of_small_quorums
-edition: 2
 proves: a member that is removed while it is cut off loses no write, also with r = w = 1
 duration: 6s
 cluster:

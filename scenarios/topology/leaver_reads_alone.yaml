@@ -1,7 +1,6 @@
 # With r = 1 a member answers reads alone. One that is removed while it is cut off does not know
 # that. The others must not write without it before it does, or is given up.
 name: leaver_reads_alone
-edition: 2
 proves: a member that is removed while it is cut off answers no read with an old value
 duration: 9s
 cluster:

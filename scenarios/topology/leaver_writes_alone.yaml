@@ -1,7 +1,6 @@
 # With w = 1 a member acknowledges writes alone. One that is removed while it is cut off does not
 # know that. The others must not answer reads without it before it does, or is given up.
 name: leaver_writes_alone
-edition: 2
 proves: a member that is removed while it is cut off acknowledges no write that the others miss
 duration: 9s
 cluster:

@@ -1,7 +1,6 @@
 # Two of three owners acknowledge writes while the third is cut off. Then the two leave, one after
 # the other, and nobody takes their place. Each change alone leaves a copy of every write.
 name: leavers_in_a_row
-edition: 2
 proves: changes in a row do not take the copies of a write one by one
 duration: 8s
 cluster:

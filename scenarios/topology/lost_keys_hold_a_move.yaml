@@ -1,7 +1,6 @@
 # Disks damage keys that have one replica. A node joins, another leaves, and n is raised. Each
 # change waits for the operator to give the lost keys up, who does so once the faults have ended.
 name: lost_keys_hold_a_move
-edition: 2
 proves: no change of the cluster passes over lost keys that nobody has given up
 duration: 8s
 converge_within: 90s

@@ -2,7 +2,6 @@
 # the next map lose their disks as well. No protocol can change the map any more: the cluster keeps
 # its shape, with what it holds for the first machine, and serves.
 name: majority_loses_its_disks
-edition: 2
 proves: a cluster that cannot change its shape any more serves on
 duration: 10s
 converge_within: 60s

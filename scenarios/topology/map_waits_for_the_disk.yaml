@@ -2,7 +2,6 @@
 # requests are refused. Here a sync takes 5 ms, requests go back and forth in a fraction of a
 # millisecond, and the clients speak to the members that leave.
 name: map_waits_for_the_disk
-edition: 2
 proves: no request through a leaver fails while the others have a map that it cannot be told yet
 duration: 5s
 cluster:

@@ -2,7 +2,6 @@
 # two of the next ones, and there is no fallback. So `health` must hold the second failure back, and
 # `status` must admit what it has stopped.
 name: margins_in_a_move
-edition: 2
 proves: the margins of health and status count a dead joining node
 duration: 16s
 cluster:

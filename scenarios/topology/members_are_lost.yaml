@@ -1,7 +1,6 @@
 # Machines are lost with their disks, one after the other, and given up: also while others take over
 # from one that leaves. With r = 1 nothing but that lets the others go on.
 name: members_are_lost
-edition: 2
 proves: a lost member is given up at any time, and nothing that two others had acknowledged is gone
 duration: 20s
 converge_within: 60s

@@ -2,7 +2,6 @@
 # there are and however many of them a request wants. Most requests go to nodes that own nothing of
 # their key, and are under way while the map changes.
 name: members_change_unnoticed
-edition: 2
 proves: no request fails because members join, leave or get other weights
 duration: 12s
 converge_within: 60s

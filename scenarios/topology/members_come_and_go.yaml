@@ -2,7 +2,6 @@
 # leave, weights change, and meanwhile the network parts, nodes crash and pause, and clocks jump.
 # Old and new owners take every write until the new ones hold their partitions.
 name: members_come_and_go
-edition: 2
 proves: members join, leave and get other weights under load and faults, and nothing is lost
 duration: 16s
 converge_within: 120s

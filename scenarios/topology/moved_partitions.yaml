@@ -2,7 +2,6 @@
 # later of a second one, so that the ring gives some partitions to other owners. The new owners
 # answer no read before they have compared with the old ones, and in the end they have everything.
 name: moved_partitions
-edition: 2
 proves: after members have changed every new owner has what the old ones had
 duration: 24s
 converge_within: 60s

@@ -2,7 +2,6 @@
 # few copies and quorums are sloppy, so that a hint is often all that is left of a write. Some disks
 # are so slow that a move ends while a write waits for a block.
 name: moves_and_crashes
-edition: 2
 proves: no write is lost, whichever move its hint meets when it is delivered
 duration: 7s
 converge_within: 120s

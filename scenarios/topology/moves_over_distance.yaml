@@ -2,7 +2,6 @@
 # data centres come, go and get other weights. Each node asks the owners in its own data centre
 # first, so nodes do not go by one order. Nobody stands in for an owner, and few are there to spare.
 name: moves_over_distance
-edition: 2
 proves: what was acknowledged is read while partitions move between data centres
 duration: 16s
 converge_within: 120s

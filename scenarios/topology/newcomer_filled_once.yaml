@@ -2,7 +2,6 @@
 # get three quarters of the keys, and 5 % more may move. The links are slow, so the old owners begin
 # exchanges of their own meanwhile.
 name: newcomer_filled_once
-edition: 2
 proves: a node that joins gets each of its keys once, however many owners have it
 duration: 9s
 converge_within: 60s

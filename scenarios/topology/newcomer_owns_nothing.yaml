@@ -2,7 +2,6 @@
 # it yet. One owner is less than the two copies that are wished for. That does not make n2 the other
 # one: n1 would refuse every request, and what n2 acknowledged alone could be lost.
 name: newcomer_owns_nothing
-edition: 2
 proves: a cluster that is smaller than n serves on while a newcomer cannot be reached
 duration: 4s
 cluster:

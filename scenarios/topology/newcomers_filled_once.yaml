@@ -1,7 +1,6 @@
 # Three nodes join three in one plan, so they fill side by side. Many partitions get two new owners.
 # Each joining node is to get half of the 2,000 keys, and 5 % more may move.
 name: newcomers_filled_once
-edition: 2
 proves: nodes that join together get each of their keys once
 duration: 13s
 converge_within: 60s

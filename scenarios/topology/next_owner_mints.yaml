@@ -2,7 +2,6 @@
 # takes its writes, with a stand-in, before it has the key. It may have been an owner before, and
 # have dropped what it wrote then.
 name: next_owner_mints
-edition: 2
 proves: a next owner that writes a key before it has it supersedes none of its own earlier writes
 duration: 10s
 converge_within: 60s

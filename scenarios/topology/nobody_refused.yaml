@@ -3,7 +3,6 @@
 # can serve them, and by then the others send requests to it, so that the next one may stop. Writes
 # take as long as a slow disk's sync: some are always under way.
 name: nobody_refused
-edition: 2
 proves: nodes that are restarted gracefully, one after the other, refuse no client
 duration: 8s
 converge_within: 60s

@@ -2,7 +2,6 @@
 # clients, the others go on without it, and once it has the settings of the others again it has
 # every key that it should have.
 name: one_differs
-edition: 2
 proves: a node that places keys by other settings serves no client and harms no other node
 duration: 16s
 converge_within: 60s

@@ -1,7 +1,6 @@
 # Proves that the removal of a dead node costs no write. Of three owners two stay, and a write needs
 # two of the owners before and both of the next ones. These are the same two.
 name: one_of_three_is_removed
-edition: 2
 proves: while one of three nodes is dead and removed, no write is refused
 duration: 12s
 converge_within: 60s

@@ -1,7 +1,6 @@
 # n1 is dead to the end, and n2 is restarted in order, twice. A backup works all the same, and the
 # commit gives n1 up. With five nodes and a sloppy quorum, there are fallbacks too.
 name: orderly_stop_beside_a_dead_node
-edition: 2
 proves: an orderly stop blocks neither a backup nor the removal of a dead node
 duration: 8s
 cluster:

@@ -3,7 +3,6 @@
 # owned the partition for long, and never have had them.
 # What was written before the change is only read after it: no write brings it along.
 name: owners_change_places
-edition: 2
 proves: an owner that moves up in the list has the keys of fewer copies before it answers for them
 duration: 12s
 cluster:

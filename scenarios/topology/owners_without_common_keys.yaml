@@ -2,7 +2,6 @@
 # partition moves, some of its owners have no key in common. One that has lost its disk must not
 # wait to be compared with such an owner, or the change never ends.
 name: owners_without_common_keys
-edition: 2
 proves: a change of keyspaces ends although a disk is lost meanwhile
 duration: 6s
 converge_within: 60s

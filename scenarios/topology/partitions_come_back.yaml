@@ -1,7 +1,6 @@
 # Weights change again and again, so nodes give partitions away and get them back. A node that has
 # dropped what it wrote must not take its old writes for known ones: others still have them.
 name: partitions_come_back
-edition: 2
 proves: a partition that comes back to a node loses none of the writes that the node made before
 duration: 10s
 converge_within: 60s

@@ -2,7 +2,6 @@
 # new map as soon as it learns it, and syncs it a moment later. Here the power fails in between,
 # twice during a join, and then on a proposer that alone knows what a majority has chosen.
 name: power_before_map_syncs
-edition: 2
 proves: a move goes on when the power fails between learning a map and syncing it
 duration: 24s
 converge_within: 60s

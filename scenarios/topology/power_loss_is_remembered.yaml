@@ -1,7 +1,6 @@
 # Only n1 and n2 have some writes. n1 stops, and n2 loses them with its power. Then n2 syncs every
 # write, and ends once more without any loss. It must still know that it needs n1.
 name: power_loss_is_remembered
-edition: 2
 proves: no later setting or orderly stop lets a commit give up the node with the last copy
 duration: 6s
 cluster:

@@ -1,7 +1,6 @@
 # A new prefix takes keys from the default keyspace and from that of one database, which has fewer
 # replicas. Each part must move from the replicas that it had.
 name: prefix_across_databases
-edition: 2
 proves: a new keyspace loses no key of a database that had a keyspace of its own
 duration: 8s
 converge_within: 60s

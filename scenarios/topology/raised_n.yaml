@@ -2,7 +2,6 @@
 # Merkle trees anew, and a new owner gets everything by these trees alone. Handoff and read repair
 # are off, and no client reads.
 name: raised_n
-edition: 2
 proves: after n was raised every owner has every key
 duration: 14s
 converge_within: 90s

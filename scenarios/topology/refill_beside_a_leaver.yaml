@@ -1,7 +1,6 @@
 # n2 and n4 were restarted, so they wait for the dead leaver n1 and refuse to compare its
 # partitions. n3 loses its disk meanwhile. k2 lies on n2, n3 and n6, and is read from all three.
 name: refill_beside_a_leaver
-edition: 2
 proves: the wait for a dead leaver holds up no partition that it does not own
 duration: 8s
 cluster:

@@ -1,7 +1,6 @@
 # n4 is cut off while it is removed. It still takes itself for a member when the network is whole
 # again, and none of the others lets it in.
 name: removed_while_away
-edition: 2
 proves: members that were removed while they were away end when they are back
 duration: 15s
 cluster:

@@ -2,7 +2,6 @@
 # that it may take, and clients that try again once miss nothing. The clock is set back while a node
 # is down: what it writes afterwards still comes after what it wrote before.
 name: rolling_restart
-edition: 2
 proves: nodes stop under load in time, and go on where they were
 duration: 20s
 cluster:

@@ -5,7 +5,6 @@
 # No request through a running node fails, but for increments whose owner loses its disk. About 1 %
 # fail because their node is down, is closing their connection, or has lost it with its power.
 name: rolling_upgrade
-edition: 2
 proves: an upgrade fails no request at a running node, and any node can go back until the raise
 duration: 16s
 

@@ -3,7 +3,6 @@
 # reads take longer than a request may. Writes through a late clock are repeated, and
 # their time runs out there.
 name: slow_reads_while_moving
-edition: 2
 proves: a write that waits for the disk while its key moves goes to the new owners
 duration: 6s
 cluster:

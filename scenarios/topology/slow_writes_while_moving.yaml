@@ -1,7 +1,6 @@
 # The owner that leaves is far from another one, so writes between them take longer than the joint
 # phase would. They meet newer ones, and are repeated.
 name: slow_writes_while_moving
-edition: 2
 proves: a slow write is answered although the owner that minted it has lost the key
 duration: 12s
 converge_within: 60s

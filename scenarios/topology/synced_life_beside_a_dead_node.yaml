@@ -1,7 +1,6 @@
 # n1 is dead to the end. n2 has synced every write when it loses its power, and it starts again with
 # another setting. It has lost nothing, so a backup works, and the commit gives n1 up.
 name: synced_life_beside_a_dead_node
-edition: 2
 proves: a crash with sync always blocks neither a backup nor the removal of a dead node
 duration: 17s
 cluster:

@@ -1,6 +1,5 @@
 # The map has more keyspaces after the move than before it and than are planned then.
 name: two_new_keyspaces
-edition: 2
 proves: one change may bring several keyspaces
 duration: 3s
 cluster: {nodes: 3, partitions: 8}

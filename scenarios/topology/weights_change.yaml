@@ -1,7 +1,6 @@
 # Proves that partitions move between members while clients read and write: weights change again and
 # again, under every fault that a cluster survives, disks that are lost among them.
 name: weights_change
-edition: 2
 proves: partitions move to other owners under strict reads and writes and lose nothing
 duration: 12s
 converge_within: 90s

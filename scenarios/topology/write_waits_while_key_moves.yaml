@@ -1,7 +1,6 @@
 # Little is in memory, so a replica waits for a block before it merges a write, and now and then the
 # disk takes very long for it. So some writes still wait when their partition is dropped.
 name: write_waits_while_key_moves
-edition: 2
 proves: a write that waits for the disk leaves no copy on a node that has given its key away
 duration: 12s
 converge_within: 60s

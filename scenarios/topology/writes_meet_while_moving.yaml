@@ -1,7 +1,6 @@
 # Many clients write a few keys, so that most writes meet a newer one and are repeated. Each
 # new map finds some of them between their rounds, on an owner that has the key no more.
 name: writes_meet_while_moving
-edition: 2
 proves: no write is in doubt because its key gets other owners between its two rounds
 duration: 8s
 converge_within: 60s

@@ -4,6 +4,7 @@ proves: cut off from the others, a node gives a stale cart, but refuses to give 
 duration: 18s
 cluster:
   nodes: 3
+  partitions: 64
   keyspace: {n: 3, r: 1, w: 1, sloppy: false}
   keyspaces: [{name: balances, prefix: balance, n: 3, linearizable: true}]
   anti_entropy_interval: 2s

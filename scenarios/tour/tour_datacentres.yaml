@@ -4,6 +4,7 @@ proves: a key stays readable and writable without one of its three data centres
 duration: 12s
 cluster:
   nodes: 6
+  partitions: 64
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
   anti_entropy_interval: 2s
   store: {sync: always}

@@ -4,6 +4,7 @@ proves: fallbacks keep a key writable, and hand the write over afterwards
 duration: 8s
 cluster:
   nodes: 5
+  partitions: 64
   keyspace: {n: 3, r: 2, w: 2, sloppy: true}
   handoff_interval: 500ms
   anti_entropy_interval: 0

@@ -9,8 +9,10 @@ cluster:
   handoff_interval: 0
   anti_entropy_interval: 2s
 clients:
-  - {name: loader, count: 4, nodes: n1, start: 200ms, keys: 600, value_size: 500, preload: true}
-  - {name: writer, nodes: n1, start: 3s, keys: 3, value_size: 500, preload: true}
+  - {name: loader, nodes: n1, start: 200ms, stop: 1s, rate: 1000, keys: 600, value_size: 500,
+     distribution: sequential, mix: {set: 1}}
+  - {name: writer, nodes: n1, start: 2500ms, stop: 3505ms, rate: 3, gaps: even, keys: 600,
+     value_size: 500, distribution: sequential, mix: {set: 1}}
 faults:
   - {at: 2s, for: 2s, kind: stop, nodes: n2}
 expect:

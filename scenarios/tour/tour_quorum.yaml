@@ -4,6 +4,7 @@ proves: with R + W > N, a read meets a replica that has the last write
 duration: 3s
 cluster:
   nodes: 3
+  partitions: 64
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
 network: {link: {latency: 1ms}}
 clients: [{count: 2, keys: 1, key_prefix: cart}]

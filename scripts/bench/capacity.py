@@ -55,7 +55,6 @@ def predict(options: argparse.Namespace, load: Load, measured: str) -> float:
     data = f"keys: {KEYS}, value_size: {load.size}, values: random"
     with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
         file.write(f"""name: capacity
-edition: 2
 duration: {SIMULATED_SECONDS}s
 cluster: {{nodes: {load.nodes}, keyspace: {{n: {load.nodes}}}}}
 network: {{host_bandwidth: 0}}

@@ -21,7 +21,6 @@ enum config_kind {
     CONFIG_UNKNOWN_WORD,
     CONFIG_UNDEFINED, /* The value refers to nodes or clients that the file does not have. */
     CONFIG_AFTER_THE_END,
-    CONFIG_UNREACHABLE_RATE,
 };
 
 struct config_cause {

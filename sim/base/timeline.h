@@ -21,8 +21,7 @@ typedef void saturation_watch(void *context, uint32_t host, enum resource resour
 struct timeline {
     uint64_t seed;
     struct instant now;
-    struct instant unlimited_until; /* as in world_defaults */
-    struct instant free_until;      /* as in world_defaults */
+    struct instant free_until; /* as in world_defaults */
     /* How often a link or a disk has lost, damaged, stalled or refused something. */
     uint64_t link_mishaps, disk_mishaps;
     uint64_t disk_reads;

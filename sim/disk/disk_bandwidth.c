@@ -24,7 +24,7 @@ static struct duration occupy(struct simulated_disk *disk, struct instant from, 
 struct instant disk_transfer(struct simulated_disk *disk, struct disk_operation *operation,
                              struct instant at) {
     uint64_t bandwidth = disk->settings.bandwidth;
-    if (bandwidth == 0 || instant_before(at, disk->timeline->unlimited_until))
+    if (bandwidth == 0 || instant_before(at, disk->timeline->free_until))
         return at;
     if (operation->kind == EFFECT_SYNC)
         return operation->entry->stored_at;

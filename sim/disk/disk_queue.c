@@ -59,7 +59,7 @@ struct instant disk_add_work(struct simulated_disk *disk, enum disk_meter meter,
 static struct instant await_iops(struct simulated_disk *disk, enum effect_kind kind,
                                  struct instant at) {
     if (disk->settings.iops == 0 || (kind != EFFECT_READ && kind != EFFECT_SYNC) ||
-        instant_before(at, disk->timeline->unlimited_until))
+        instant_before(at, disk->timeline->free_until))
         return at;
     return disk_add_work(disk, METER_IOPS, at, (struct duration){1000000000 / disk->settings.iops});
 }

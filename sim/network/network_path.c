@@ -126,11 +126,9 @@ void network_path_depart(struct network_path *path, uint32_t size, const struct 
     departure->arrives = instant_after(instant_after(departure->left, queued), bounded(latency));
     departure->round_trip = 2 * bounded(latency).nanoseconds;
     departure->timeouts = 0;
-    if (settings->retransmits && settings->loss_per_million > 0)
+    departure->lost = false;
+    if (settings->loss_per_million > 0)
         retransmit(path, size, from, departure);
-    else
-        departure->lost =
-            moment_stream_strikes(&path->loss_stream, from, settings->loss_per_million);
     departure->flipped =
         size > 0 && moment_stream_strikes(&path->flip_stream, from, settings->flip_per_million);
     departure->flipped_bit =

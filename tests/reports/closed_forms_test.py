@@ -48,7 +48,7 @@ def simulate(draw: random.Random, scenario: dict[str, Any], seeds: int,
     first = draw.randrange(1, 10 ** 6)
     with tempfile.TemporaryDirectory() as out:
         path = Path(out, "drawn.yaml")
-        path.write_text(json.dumps({"name": "drawn", "edition": 2, **scenario}))
+        path.write_text(json.dumps({"name": "drawn", **scenario}))
         subprocess.run([sys.argv[1], *command.split(), path, "-o", out, "--jobs", "1", "--seeds",
                         f"{first}..{first + seeds - 1}"], check=True, stdout=subprocess.DEVNULL)
         return {table.stem: list(csv.DictReader(table.read_text().splitlines()))

@@ -34,7 +34,7 @@ def drawn():
                  {"network": {"link": {"bandwidth": 4000 * 10**6 // micros}}})):
             store = {"store": {"cache": "256KiB"}, "limits": {"row_cache": 0}}
             yield resource, micros / 1e6, {
-                "name": "laws", "edition": 2, "duration": f"{SECONDS}s", "seed_offset": seed,
+                "name": "laws", "duration": f"{SECONDS}s", "seed_offset": seed,
                 "cluster": {"nodes": 1, "keyspace": {"n": 1}, **cluster,
                             **(store if resource == "disk" else {})},
                 "clients": [{"keys": keys, "stored": True, "value_size": size, "values": "random",

@@ -19,7 +19,7 @@ class SimulatorTest(unittest.TestCase):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
 
     def write(self, keys: str) -> None:
-        (self.folder / "s.yaml").write_text("name: shop\nedition: 2\n" + keys)
+        (self.folder / "s.yaml").write_text("name: shop\n" + keys)
 
     def read(self, name: str) -> str:
         return (self.folder / name).read_text()

@@ -11,9 +11,6 @@ void history_log_begin(const struct history *history, uint32_t client, struct in
 /* Logs the end of the client's operation, and counts the attempt. */
 void history_log_end(struct history *history, uint32_t client, enum operation_end end,
                      const struct id_set *ids, struct instant now);
-/* Records the latency of an answered attempt, unless it belongs to the cluster's start. */
-void history_time_attempt(const struct history *history, struct histogram *latency, uint64_t begun,
-                          struct instant now);
 /* The slot for this client and key. Another pair may occupy it. */
 struct session_record *history_session_of(const struct history *history, uint32_t client,
                                           uint32_t key);

@@ -214,12 +214,6 @@ void history_count_attempt(struct history *history, uint32_t client) {
     history_count(history, client, FIGURE_OPERATIONS_IN_FAULTS, history->faults_active > 0);
 }
 
-void history_time_attempt(const struct history *history, struct histogram *latency, uint64_t begun,
-                          struct instant now) {
-    if (history->requests == NULL || !request_log_is_early(history->requests, begun))
-        histogram_add(latency, now.nanoseconds - begun);
-}
-
 struct session_record *history_session_of(const struct history *history, uint32_t client,
                                           uint32_t key) {
     uint32_t slot = (client * 2654435761u ^ key * 2246822519u) >> 7 & (HISTORY_SESSIONS - 1);

@@ -31,9 +31,8 @@ static void describe(struct objective_result *result, const struct objective *ob
 }
 
 static bool explains_more(const struct request_record *request, const struct request_record *than) {
-    bool is_own = request->was_sent && !request->is_held_up;
-    if (is_own != (than->was_sent && !than->is_held_up))
-        return is_own;
+    if (request->was_sent != than->was_sent)
+        return request->was_sent;
     return than->outcome == REQUEST_ANSWERED && (request->outcome != REQUEST_ANSWERED ||
                                                  request_latency(request) > request_latency(than));
 }
@@ -56,7 +55,7 @@ bool objectives_are_missed_by(const struct scenario *scenario,
                               const struct request_record *request) {
     const struct client_group *group = scenario_group_of(scenario, request->client);
     bool misses = false;
-    for (uint32_t i = 0; !request->is_early && i < scenario->expect.objective_count; i++)
+    for (uint32_t i = 0; i < scenario->expect.objective_count; i++)
         misses |= objective_is_missed_by(&scenario->expect.objectives[i], group, request);
     return misses;
 }

@@ -25,8 +25,6 @@ void request_log_destroy(struct request_log *log) {
         return;
     LIST_DEINIT(&log->records);
     LIST_DEINIT(&log->fault_edges);
-    for (uint32_t i = 0; i < SCENARIO_CLIENTS_MAX; i++)
-        LIST_DEINIT(&log->hold_ups[i]);
     LIST_DEINIT(&log->omitted);
     for (uint32_t i = 0; i < SCENARIO_OBJECTIVES_MAX; i++)
         LIST_DEINIT(&log->objectives[i]);
@@ -47,9 +45,8 @@ bool request_log_is_in_faults(const struct request_log *log, uint64_t at) {
     return edges % 2 == 1;
 }
 
-bool request_log_is_early(const struct request_log *log, uint64_t begun) {
-    return begun < log->formed_at && begun <= FORMING_NANOSECONDS_MAX &&
-           log->fault_edges.count == 0;
+bool request_log_is_early(const struct request_log *log, uint64_t at) {
+    return at < log->formed_at && at <= FORMING_NANOSECONDS_MAX && log->fault_edges.count == 0;
 }
 
 void request_log_begin(struct request_log *log, uint32_t group, uint64_t due) {
@@ -57,12 +54,6 @@ void request_log_begin(struct request_log *log, uint32_t group, uint64_t due) {
     tally->under_way++;
     if (tally->waits_since == UINT64_MAX)
         tally->waits_since = due > tally->last_answer ? due : tally->last_answer;
-}
-
-void request_log_forget(struct request_log *log, uint32_t group) {
-    struct request_tally *tally = &log->groups[group];
-    if (--tally->under_way == 0)
-        tally->waits_since = UINT64_MAX;
 }
 
 /* Only an answer ends an outage. Time in which the group wants nothing is none. */
@@ -129,22 +120,6 @@ static enum request_type next_kind(struct request_tally *tally, const struct cli
     return next;
 }
 
-static void share_fate(const struct request_log *log, struct request_record *request) {
-    const struct hold_up *all = log->hold_ups[request->client].items;
-    uint32_t count = log->hold_ups[request->client].count;
-    while (count > 0 && all[count - 1].begun > request->due)
-        count--;
-    if (count == 0 || all[count - 1].ended <= request->due || request->outcome != REQUEST_ANSWERED)
-        return;
-    if (all[count - 1].kind != REQUEST_TYPES && all[count - 1].kind != request->kind &&
-        !log->has_failed[request->client][request->kind])
-        return;
-    request->is_held_up = true;
-    request->failures++;
-    request->outcome = all[count - 1].outcome;
-    request->operation = all[count - 1].operation;
-}
-
 static void tally_request(struct request_log *log, uint32_t group,
                           const struct request_record *request) {
     const struct scenario *scenario = log->scenario;
@@ -156,8 +131,6 @@ static void tally_request(struct request_log *log, uint32_t group,
     tally->unsent += !request->was_sent;
     tally->sent_in_time +=
         request->was_sent && request->begun < scenario_stop_of(scenario, clients).nanoseconds;
-    if (request->is_early)
-        return;
     if (request->outcome == REQUEST_ANSWERED)
         time_answer(tally, request);
     if (log->ramp != NULL)
@@ -185,7 +158,6 @@ static void add_omitted(struct request_log *log, uint32_t group,
     uint64_t stop = scenario_stop_of(log->scenario, clients).nanoseconds;
     struct request_record omitted = *request;
     omitted.was_sent = false;
-    omitted.is_held_up = true;
     omitted.dialling = 0;
     for (omitted.due = from + pace; omitted.due < request->ended && omitted.due < stop;
          omitted.due += pace) {
@@ -216,8 +188,6 @@ static void follow_pace(struct request_log *log, uint32_t group,
     uint64_t usual = pace->latency, latency = request_latency(request);
     pace->pause_sum += from - idle_since;
     pace->last_ended = request->ended;
-    if (request->is_early)
-        return;
     add_omitted(log, group, request, from + request->dialling,
                 pace->pause_sum / pace->pause_count + (usual != 0 ? usual : GUESSED_NANOSECONDS));
     if (request->failures == 0)
@@ -226,40 +196,16 @@ static void follow_pace(struct request_log *log, uint32_t group,
                                           : usual - usual / STEPS;
 }
 
-/* A request that was skipped comes as a copy of the last one that was sent. If that was refused,
- * one of another kind fares like the last of its own. */
-static void give_kind(struct request_log *log, uint32_t group, struct request_record *request) {
-    request->kind = next_kind(&log->groups[group], &log->scenario->groups[group]);
-    if (request->outcome == REQUEST_FAILED && request->was_refused &&
-        !log->has_failed[request->client][request->kind]) {
-        request->outcome = REQUEST_ANSWERED;
-        request->failures = 0;
-    }
-}
-
-static void note_sent(struct request_log *log, uint32_t group,
-                      const struct request_record *request) {
-    const struct client_group *clients = &log->scenario->groups[group];
-    time_outage(&log->groups[group], request);
-    log->has_failed[request->client][request->kind] = request->outcome == REQUEST_FAILED;
-    if (request->failures > 0 && clients->rate_millis != 0 && clients->pool_size == 0)
-        *LIST_ADD(&log->hold_ups[request->client]) =
-            (struct hold_up){request->begun, request->ended, request->operation, request->outcome,
-                             request->was_refused ? request->kind : REQUEST_TYPES};
-}
-
 void request_log_add(struct request_log *log, uint32_t group,
                      const struct request_record *request) {
     CHECK(request->count == 1 && request->due <= request->begun);
     CHECK(request->begun + request->dialling + request->read_took + request->write_took <=
           request->ended);
     struct request_record counted = *request;
-    counted.is_early = request_log_is_early(log, request->due);
-    if (!request->was_sent)
-        give_kind(log, group, &counted);
-    share_fate(log, &counted);
     if (request->was_sent)
-        note_sent(log, group, request);
+        time_outage(&log->groups[group], request);
+    else
+        counted.kind = next_kind(&log->groups[group], &log->scenario->groups[group]);
     tally_request(log, group, &counted);
     /* Operations that are written out have no pace. */
     if (log->scenario->expect.objective_count > 0 && log->scenario->operation_count == 0 &&

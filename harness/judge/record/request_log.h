@@ -7,22 +7,11 @@
  * With a `rate`, requests fall due whether their client is free or not. One that cannot begin
  * within the client's patience is dropped. Without a rate, a request is due when it begins.
  *
- * A pool (client_pool.h) sends every other request. The next two rules are for clients without a
- * pool.
- *
- * A client without `in_flight` never catches up: it skips what falls due while it waits. Such a
- * request has `was_sent` false, and its times and outcome are an estimate (backlog.h).
- *
- * A request that falls due while its connection is stuck in a failing request is *held up*. With a
- * connection of its own it would have met the same fault, so it gets the outcome of the failing
- * request. Otherwise an outage would cost one request for each connection, however long it lasts.
- *
  * A client without a rate sends nothing while it waits. What it would have sent at its usual pace
  * is *omitted*. That counts against the objectives which it would have missed, and nowhere else.
  *
  * The tallies are always kept, the records only with `keeps_log` (run.h). Records are in no order.
- * Requests that are still under way have none, nor have those that were refused because the cluster
- * had yet to form.
+ * Requests that are still under way have none.
  *
  *     const struct request_log *log = run_history(run)->requests;
  *     for (uint32_t i = 0; i < log->records.count; i++) {
@@ -58,7 +47,6 @@ struct request_record {
     uint64_t read_took, write_took;
     /* Time spent on opening the connection for the first time, which a pool does in advance. */
     uint64_t dialling;
-    uint64_t queued; /* on paper, behind requests that its client has skipped (backlog.h) */
     /* 1, or more: requests that were dropped within 10 ms share a record. */
     uint32_t count;
     uint32_t client;
@@ -70,21 +58,11 @@ struct request_record {
     enum request_type kind; /* unsent requests follow the group's mix in turn */
     bool was_sent;
     bool was_refused; /* its last failure was a reply, which says nothing of other kinds */
-    bool is_held_up;  /* then `operation` is that of the request which held it up */
-    bool is_early;    /* due while the cluster first formed, so left out of the latencies */
 };
 
 static inline uint64_t request_latency(const struct request_record *request) {
-    return request->ended - request->due - request->dialling + request->queued;
+    return request->ended - request->due - request->dialling;
 }
-
-/* A request with a failed attempt, for as long as it had its connection. */
-struct hold_up {
-    uint64_t begun, ended;
-    uint32_t operation;
-    enum request_outcome outcome;
-    enum request_type kind; /* the kind that would have failed too; REQUEST_TYPES: any */
-};
 
 /* The pace of a client without a rate. */
 struct client_pace {
@@ -123,8 +101,6 @@ struct request_log {
     LIST_OF(struct request_record) omitted; /* omitted requests that have missed an objective */
     LIST_OF(uint64_t) fault_edges;          /* when faults began, all had ended, began again, ... */
     uint32_t last_dropped[SCENARIO_CLIENTS_MAX][REQUEST_TYPES]; /* index in `records`, plus one */
-    LIST_OF(struct hold_up) hold_ups[SCENARIO_CLIENTS_MAX];
-    bool has_failed[SCENARIO_CLIENTS_MAX][REQUEST_TYPES]; /* for the last request sent */
     struct client_pace paces[SCENARIO_CLIENTS_MAX];
     struct objective_windows *objectives; /* one for each of the scenario's */
     struct ramp *ramp;                    /* or null */
@@ -135,17 +111,11 @@ struct request_log *request_log_create(const struct scenario *scenario, bool kee
 void request_log_destroy(struct request_log *log);
 /* Whether any fault goes on from now on. */
 void request_log_note_faults(struct request_log *log, bool are_active, struct instant now);
-/* Whether a request begun then belongs to the start: before the cluster formed, and any fault. */
-bool request_log_is_early(const struct request_log *log, uint64_t begun);
-/* Whether the load has yet to begin. Edition 1 begins at once, and leaves what is early out. */
-static inline bool request_log_holds_load(const struct request_log *log, uint64_t at) {
-    return log->scenario->edition >= 2 && request_log_is_early(log, at);
-}
-/* A client sends a request. Then request_log_add() or request_log_forget() follows. */
+/* Whether the load still waits at that time: the cluster has not formed, and no fault has come. */
+bool request_log_is_early(const struct request_log *log, uint64_t at);
+/* A client sends a request. Then request_log_add() follows. */
 void request_log_begin(struct request_log *log, uint32_t group, uint64_t due);
 void request_log_add(struct request_log *log, uint32_t group, const struct request_record *request);
 bool request_log_is_in_faults(const struct request_log *log, uint64_t at);
-/* The request counts for nothing. */
-void request_log_forget(struct request_log *log, uint32_t group);
 
 #endif

@@ -90,7 +90,7 @@ static void check_world(const struct run *run, const struct tree *file, struct i
 /* A file that lists its operations is about exactly those. */
 void run_name_idle_keys(struct run *run, struct run_result *result) {
     const struct scenario *scenario = run->scenario;
-    if (scenario->edition < 2 || scenario->operation_count > 0)
+    if (scenario->operation_count > 0)
         return;
     struct tree *file = tree_read_scenario(buffer_bytes(&scenario->text));
     struct idle_keys idle = {0};

@@ -48,7 +48,7 @@ void run_watch_forming(struct run *run, const struct watched_step *step) {
     for (uint32_t i = 0; i < founders; i++) {
         run->agreement->unready = (step->host + i) % founders;
         const struct node *node = run->nodes[run->agreement->unready].node;
-        if (!is_ready(node) || (run->scenario->edition >= 2 && !has_met_all(node)))
+        if (!is_ready(node) || !has_met_all(node))
             return;
     }
     run->stored.has_cluster = true;

@@ -59,7 +59,7 @@ static struct experience *experience_of(const struct history *history, const cha
         const struct request_tally *tally = &history->requests->groups[i];
         if (name != NULL && strcmp(scenario->groups[i].name, name) != 0)
             continue;
-        if (name == NULL && scenario->edition >= 2 && scenario->groups[i].preloads)
+        if (name == NULL && scenario->groups[i].preloads)
             continue;
         join_counts(&sum->requests.all, &tally->all);
         join_counts(&sum->requests.in_faults, &tally->in_faults);

@@ -61,20 +61,13 @@ static void note_saturation(void *context, uint32_t host, enum resource resource
 
 void run_begin_resources(struct run *run) {
     run->saturations = memory_allocate_zeroed(count_hosts(run), sizeof *run->saturations);
-    if (run->scenario->edition >= 2 && run->setup.real == NULL)
+    if (run->setup.real == NULL)
         world_watch_saturation(run->world, run, note_saturation);
-}
-
-/* In edition 1 a disk has no queue, and is busy while it has anything under way. */
-struct duration run_busy_time(const struct run *run, uint32_t node, enum resource resource) {
-    return resource == RESOURCE_DISK && run->scenario->edition < 2
-               ? world_disk_time(run->world, node)
-               : world_busy_time(run->world, node, resource);
 }
 
 static uint32_t busy_per_million(const struct run *run, uint32_t node, enum resource resource) {
     uint64_t all = duration_between(run->load_began, world_now(run->world)).nanoseconds;
-    struct duration busy = run_busy_time(run, node, resource);
+    struct duration busy = world_busy_time(run->world, node, resource);
     return busy.nanoseconds >= all ? MILLION * (all > 0)
                                    : (uint32_t)((double)busy.nanoseconds * MILLION / (double)all);
 }
@@ -124,15 +117,14 @@ static void check_preloads(struct run *run) {
     }
 }
 
-/* Edition 1 measures the nodes over the whole duration. */
 struct instant run_watch_load(struct run *run) {
-    if (run->scenario->edition < 2 || run->load_phase == LOAD_MEASURED)
+    if (run->load_phase == LOAD_MEASURED)
         return INSTANT_NEVER;
     struct value_range load = scenario_load_time(run->scenario);
     struct instant now = world_now(run->world);
     if (now.nanoseconds < load.low)
         return (struct instant){load.low};
-    if (request_log_holds_load(run->history->requests, now.nanoseconds))
+    if (request_log_is_early(run->history->requests, now.nanoseconds))
         return INSTANT_NEVER;
     if (run->load_phase == LOAD_AHEAD) {
         check_preloads(run);

@@ -120,7 +120,7 @@ void run_charge_step(struct run *run, const struct watched_step *step) {
     struct work_done before =
         step->event->kind == EVENT_START ? (struct work_done){0} : watch->done;
     run_skip_work(run, host);
-    if (instant_before(world_now(run->world), run->scenario->world.unlimited_until))
+    if (instant_before(world_now(run->world), run->scenario->world.free_until))
         return;
     struct work_done work = {.entries = watch->done.entries - before.entries,
                              .bytes = watch->done.bytes - before.bytes +

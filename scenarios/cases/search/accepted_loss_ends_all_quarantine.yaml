@@ -4,7 +4,6 @@
 # - if (meets && (trust_is_out_of_sync(
 # + if (meets && damage->id > node->replica->accepted_last && (trust_is_out_of_sync(
 name: accepted_loss_ends_all_quarantine
-edition: 2
 duration: 23388557537ns
 converge_within: 218400ms
 seed_offset: 201398
@@ -56,13 +55,9 @@ cluster:
     cache: 1024
     compression: none
     memtable: 1024
-  limits: {set_aside: 268435456, repair_rate: 64MiB}
+  limits: {set_aside: 268435456}
   auto_commit_after: 320ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {connection_timeout: 3s, link: {latency: {low: 4ms}}, host_bandwidth: 0}
+network: {connection_timeout: 3s, link: {latency: {low: 4ms}}}
 disk:
   unsynced: lost
   write_latency: {low: 5400ns}

@@ -5,7 +5,6 @@
 # + )
 name: accepted_loss_refuses_repairs
 seed_offset: 18
-edition: 2
 duration: 8s
 converge_within: 90s
 cluster:

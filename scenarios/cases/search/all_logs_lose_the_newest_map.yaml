@@ -4,7 +4,6 @@
 # - EXCUSE_MAP_LOST, have_all_lost_the_map(run)
 # + EXCUSE_MAP_LOST, false
 name: all_logs_lose_the_newest_map
-edition: 2
 duration: 8s
 converge_within: 30s
 cluster:

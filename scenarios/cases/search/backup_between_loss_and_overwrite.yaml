@@ -4,7 +4,6 @@
 # - {.span = {since, UINT64_MAX}}
 # + {.span = {since | UINT64_MAX, UINT64_MAX}}
 name: backup_between_loss_and_overwrite
-edition: 2
 duration: 1106800us
 converge_within: 180s
 cluster:

@@ -7,7 +7,6 @@
 # - writes->keyspace->sloppy && has_member
 # + false && has_member
 name: backup_without_the_next_replica
-edition: 2
 seed_offset: 635109
 cluster:
   nodes: 3
@@ -37,11 +36,6 @@ cluster:
   node_settings:
     - {nodes: n1, clock: {offset: 40ms}}
   reconnect_after: 22ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
 clients:
   - name: a
     count: 3
@@ -93,7 +87,7 @@ clients:
     mix: {set: 4, expire: 2, remove: 1}
     think_time: {low: 98ms}
     stop: 12400ms
-network: {connection_timeout: 1180ms, link: {latency: {low: 400us, high: 46ms}}, host_bandwidth: 0}
+network: {connection_timeout: 1180ms, link: {latency: {low: 400us, high: 46ms}}}
 faults:
   - at: 1424ms
     kind: keyspaces

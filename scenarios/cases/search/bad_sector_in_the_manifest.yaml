@@ -3,7 +3,6 @@
 # proof: engine/store/live/live.c
 # - is_bad ||
 name: bad_sector_in_the_manifest
-edition: 2
 duration: 18374325420ns
 converge_within: 612s
 seed_offset: 676997

@@ -4,7 +4,6 @@
 # - delivery_queue_at(inbox, 0)->kind != EVENT_START
 # + true
 name: client_comes_before_the_start
-edition: 2
 duration: 2s
 converge_within: 10s
 cluster: {partitions: 64, nodes: 3}

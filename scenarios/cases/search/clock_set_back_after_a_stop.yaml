@@ -6,19 +6,12 @@
 # - return node->config.clock_bound.nanoseconds
 # + return 0
 name: clock_set_back_after_a_stop
-edition: 2
 duration: 8s
 cluster:
   nodes: 3
   keyspace: {n: 2, r: 2, w: 1, sloppy: false, dw: 0}
   partitions: 1
   store: {sync: always}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: a, count: 1, keys: 2, key_prefix: k}
 operations:

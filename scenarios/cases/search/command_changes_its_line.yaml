@@ -5,7 +5,6 @@
 # + true ? NULL : first_after
 name: command_changes_its_line
 seed_offset: 152
-edition: 2
 duration: 11s
 cluster:
   partitions: 64

@@ -4,20 +4,9 @@
 # - world_cut_links(world, i, impostor->host);
 # + ;
 name: copy_gets_a_dial_of_its_original
-edition: 2
 seed_offset: 20
 duration: 1500ms
-cluster:
-  nodes: 6
-  partitions: 4
-  reconnect_after: 1ms
-  keyspace: {dw: 0}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
+cluster: {nodes: 6, partitions: 4, reconnect_after: 1ms, keyspace: {dw: 0}}
 clients:
   - {rate: 10}
 faults:

@@ -3,7 +3,6 @@
 # - command->watches && situation->dating == DATING_KNOWN
 # + false
 name: deadline_in_doubt_before_a_watch
-edition: 2
 duration: 740ms
 converge_within: 196800ms
 seed_offset: 952857

@@ -7,7 +7,6 @@
 # - uptime->fault_at != 0 &&
 # + false &&
 name: disk_fills_between_two_looks
-edition: 2
 duration: 2s
 cluster:
   partitions: 64

@@ -4,7 +4,6 @@
 # - truth_passes_for_new(history, aware, first)
 # + false
 name: emptied_replica_is_removed_later
-edition: 2
 duration: 1004ms
 converge_within: 4m
 seed_offset: 496170

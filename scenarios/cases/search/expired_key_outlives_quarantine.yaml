@@ -3,7 +3,6 @@
 # - expiry_revisit_all(node);
 # + expiry_revisit(node, 0);
 name: expired_key_outlives_quarantine
-edition: 2
 duration: 4243559877ns
 converge_within: 200400ms
 seed_offset: 717124

@@ -7,7 +7,6 @@
 # - take_off_distance(node, tickets, &tickets->members[at]);
 # +
 name: few_late_updates_jam_their_owner
-edition: 2
 duration: 1175700us
 seed_offset: 1898
 cluster:

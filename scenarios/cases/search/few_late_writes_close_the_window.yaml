@@ -8,7 +8,6 @@
 # +
 name: few_late_writes_close_the_window
 seed_offset: 189
-edition: 2
 duration: 8s
 converge_within: 60s
 cluster:

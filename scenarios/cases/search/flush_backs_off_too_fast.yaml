@@ -4,7 +4,6 @@
 # - if (trouble->failures == 0 || !trouble_waits(troubles, kind)) {
 # + if (true) {
 name: flush_backs_off_too_fast
-edition: 2
 duration: 1501ms
 converge_within: 120s
 seed_offset: 141707

@@ -4,7 +4,6 @@
 # - former != 0 && former != peer->directory
 # + false
 name: frozen_clock_and_two_wipes
-edition: 2
 seed_offset: 716286
 duration: 4475ms
 converge_within: 255600ms
@@ -57,12 +56,7 @@ cluster:
   node_settings:
     - {nodes: n1, clock: {offset: 740ms}}
   founders: 3
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {connection_timeout: 700ms, link: {latency: {low: 4950us}}, host_bandwidth: 0}
+network: {connection_timeout: 700ms, link: {latency: {low: 4950us}}}
 disk: {read_latency: {low: 200us, high: 4200us}, unsynced: lost, sync_latency: {low: 1ms}}
 clients:
   - {name: b, count: 1, key_prefix: "pn:"}

@@ -4,7 +4,6 @@
 # - (counted & ~places) < min_u32(bits_count(counted),
 # + (kept & ~places) < min_u32(bits_count(replicas),
 name: given_up_nodes_hide_a_loss
-edition: 2
 duration: 6123433221ns
 converge_within: 654s
 seed_offset: 130253

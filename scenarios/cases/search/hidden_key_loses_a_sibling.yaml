@@ -4,7 +4,6 @@
 # - return !merge->found && vector_counter(
 # + return false && vector_counter(
 name: hidden_key_loses_a_sibling
-edition: 2
 duration: 3542142438ns
 converge_within: 190800ms
 seed_offset: 552948

@@ -4,7 +4,6 @@
 # - store_unreadable_count(node->store) > 0
 # + false
 name: leaver_is_needed_for_an_unreadable_hint
-edition: 2
 duration: 6s
 seed_offset: 895541
 cluster:

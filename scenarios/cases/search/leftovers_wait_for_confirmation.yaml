@@ -3,7 +3,6 @@
 # proof: engine/node/node.c
 # - holdings_resume_clean_up(node);
 name: leftovers_wait_for_confirmation
-edition: 2
 duration: 17508866243ns
 converge_within: 6m
 seed_offset: 994628

@@ -4,7 +4,6 @@
 # - loses |= had && !has;
 # + loses |= had && !has && false;
 name: local_read_as_its_centre_is_left
-edition: 2
 duration: 900200us
 seed_offset: 565918
 cluster:

@@ -4,7 +4,6 @@
 # - store->log->bytes_written + log_writer_backlog(store->log)
 # + store->log->bytes_written
 name: log_backlog_is_one_long_step
-edition: 2
 duration: 1s
 cluster: {partitions: 64, nodes: 1}
 disk: {write_latency: 100ms}

@@ -3,7 +3,6 @@
 # proof: harness/judge/ledger/ledger_losses.c
 # - timestamp_is_later(held->at, copy->reach) &&
 name: lost_delete_beside_a_hidden_twin
-edition: 2
 seed_offset: 467314
 duration: 5103980419ns
 converge_within: 196200ms
@@ -35,12 +34,8 @@ cluster:
   scan: cluster
   restart_after_halt: 170ms
   store: {sync: interval, sync_interval: 120ms, log_segment: 16KiB}
-  limits: {inline_value: 1024, repair_rate: 64MiB}
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {connection_timeout: 6100ms, link: {latency: {low: 300us}}, host_bandwidth: 0}
+  limits: {inline_value: 1024}
+network: {connection_timeout: 6100ms, link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 clients:
   - {name: a, count: 6, timeout: 18ms, key_prefix: "jg:", keys: 200, context: fresh}

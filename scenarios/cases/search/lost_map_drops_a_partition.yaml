@@ -5,7 +5,6 @@
 # + if (true)
 name: lost_map_drops_a_partition
 seed_offset: 32588
-edition: 2
 cluster:
   nodes: 7
   node_settings:

@@ -4,7 +4,6 @@
 # - (counted & ~places) < min_u32(bits_count(counted),
 # + (kept & ~places) < min_u32(bits_count(replicas),
 name: lost_member_counts_as_intact
-edition: 2
 duration: 632ms
 converge_within: 180s
 cluster:

@@ -3,7 +3,6 @@
 # - >= version || disk->data_lost_at == 0)
 # + >= version || disk->lost_map < version)
 name: map_is_lost_before_all_have_it
-edition: 2
 duration: 6483ms
 converge_within: 5m
 seed_offset: 886052

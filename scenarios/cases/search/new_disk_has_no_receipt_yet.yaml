@@ -7,7 +7,6 @@
 # - if (!knows_version) reporter->
 # + if (false) reporter->
 name: new_disk_has_no_receipt_yet
-edition: 2
 duration: 910ms
 converge_within: 9m
 seed_offset: 871405

@@ -4,7 +4,6 @@
 # - note.id == known->own || holes->ignores_others
 # + note.id >= known->own || holes->ignores_others
 name: new_disk_seems_the_older_one
-edition: 2
 duration: 35ms
 converge_within: 180s
 cluster:

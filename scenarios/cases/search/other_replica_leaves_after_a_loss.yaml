@@ -5,7 +5,6 @@
 # + false)
 name: other_replica_leaves_after_a_loss
 seed_offset: 84871
-edition: 2
 duration: 620ms
 converge_within: 4m
 cluster:

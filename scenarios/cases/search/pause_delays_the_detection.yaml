@@ -4,7 +4,6 @@
 # - uptime_has_settled(history, since, begun));
 # + uptime_has_settled(history, spell.since, begun));
 name: pause_delays_the_detection
-edition: 2
 duration: 2170ms
 seed_offset: 456333
 cluster:

@@ -4,7 +4,6 @@
 # - regained_at > session_begun;
 # + regained_at > session_begun && false;
 name: peer_regains_a_key_during_a_session
-edition: 2
 duration: 11200ms
 converge_within: 242400ms
 seed_offset: 902041

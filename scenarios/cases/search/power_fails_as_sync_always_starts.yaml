@@ -5,7 +5,6 @@
 # + claims_start(state->claims, host); claims_sync_policy(state->claims, host,
 # +     run->nodes[host].config.store.sync == STORE_SYNC_ALWAYS);
 name: power_fails_as_sync_always_starts
-edition: 2
 duration: 2s
 cluster:
   nodes: 2

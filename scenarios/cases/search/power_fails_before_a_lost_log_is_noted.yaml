@@ -4,7 +4,6 @@
 # - if (!run->disks[host].has_served && fate->has_lost_power && fate->may_lose_silently)
 # + if (false)
 name: power_fails_before_a_lost_log_is_noted
-edition: 2
 duration: 560ms
 converge_within: 189s
 seed_offset: 492563

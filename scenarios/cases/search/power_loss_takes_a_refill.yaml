@@ -3,7 +3,6 @@
 # - return !loss_is_durable(node);
 # + return node == NULL;
 name: power_loss_takes_a_refill
-edition: 2
 duration: 4504053695ns
 converge_within: 207s
 seed_offset: 780787

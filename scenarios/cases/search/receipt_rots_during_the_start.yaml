@@ -4,7 +4,6 @@
 # - reporter->unaware_at >= since ||
 # +
 name: receipt_rots_during_the_start
-edition: 2
 duration: 570200us
 converge_within: 224400ms
 seed_offset: 31487

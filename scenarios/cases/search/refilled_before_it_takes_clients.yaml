@@ -3,7 +3,6 @@
 # - if (node_phase(node) == NODE_SERVING) truth_note
 # + if (serves) truth_note
 name: refilled_before_it_takes_clients
-edition: 2
 duration: 579ms
 converge_within: 324s
 seed_offset: 909378

@@ -4,7 +4,6 @@
 # - hash_mix(entropy, NUMBER_REQUEST)
 # + 0
 name: relayed_reply_outlives_a_restart
-edition: 2
 duration: 5s
 cluster:
   nodes: 3
@@ -15,12 +14,6 @@ cluster:
   partitions: 1
   request_timeout: 4s
   hedge_after: 0
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: client, count: 2}
 operations:

@@ -4,7 +4,6 @@
 # - return node_cluster_version(node) != 0;
 # + return node != NULL;
 name: replicas_forget_their_version
-edition: 2
 duration: 4833704549ns
 converge_within: 216600ms
 seed_offset: 729060

@@ -5,7 +5,6 @@
 # + filing_is_done(node))
 name: restart_forgets_waiting_leftovers
 seed_offset: 14
-edition: 2
 duration: 1210ms
 converge_within: 120s
 cluster:

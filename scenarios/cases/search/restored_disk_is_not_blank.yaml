@@ -4,7 +4,6 @@
 # - accepted_at = now; node_set_remove(&history->truth.reports->blank, node);
 # + accepted_at = now;
 name: restored_disk_is_not_blank
-edition: 2
 duration: 893ms
 converge_within: 16m
 seed_offset: 364582

@@ -7,7 +7,7 @@
 # - uptime->fault_at != 0 &&
 # + false &&
 name: status_forgets_lost_keys_at_a_start
-seed_offset: 276604
+seed_offset: 276605
 duration: 44865585877ns
 converge_within: 291s
 cluster:
@@ -34,9 +34,13 @@ cluster:
     memtable: 2KiB
     cache: 16KiB
   reconnect_after: 55ms
-  limits: {inline_value: 64}
+  limits: {inline_value: 64, repair_rate: 64MiB}
   founders: 3
-network: {connection_timeout: 2950ms, link: {latency: {low: 10500us}}}
+  step_cost: 5us
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
+  flow_control: false
+  forms_first: false
+network: {connection_timeout: 2950ms, link: {latency: {low: 10500us}}, host_bandwidth: 0}
 disk: {sync_latency: {low: 7500us}, read_latency: {low: 6500us}, unsynced: lost}
 clients:
   - {name: a, count: 3, timeout: 70ms, key_prefix: "wk:", keys: 80, context: last}

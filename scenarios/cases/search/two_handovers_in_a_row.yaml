@@ -4,7 +4,6 @@
 # - await_owner(node, request, changes);
 # + await_owner(node, request, false);
 name: two_handovers_in_a_row
-edition: 2
 duration: 6s
 seed_offset: 359482
 cluster:

@@ -5,7 +5,6 @@
 # - || key->reach_of == NULL
 # +
 name: volume_forgets_a_promise_at_version_12
-edition: 2
 duration: 10409333935ns
 converge_within: 120s
 cluster:

@@ -3,7 +3,6 @@
 # - !node_set_includes(watch->together.items[i], look.members)
 # + true
 name: volume_tells_an_emptied_cluster
-edition: 2
 duration: 1200ms
 converge_within: 6m
 seed_offset: 147465

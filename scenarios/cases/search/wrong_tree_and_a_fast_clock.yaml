@@ -4,7 +4,6 @@
 # - known, expiry_slowest_living_clock(node)
 # + known, node->wall
 name: wrong_tree_and_a_fast_clock
-edition: 2
 seed_offset: 837758
 cluster:
   nodes: 3

@@ -5,7 +5,6 @@
 # + bool partition_is_damaged(const struct node *, uint32_t); return !partition_is_damaged(node,
 # + partition) && !recount_is_due(node, partition) &&
 name: wrong_tree_in_a_lasting_quarantine
-edition: 2
 duration: 5s
 converge_within: 195s
 seed_offset: 6

@@ -7,7 +7,6 @@
 # - hash_mix(demand.waiter, position)
 # + position + 1
 name: wrong_tree_just_after_its_check
-edition: 2
 duration: 6s
 cluster:
   nodes: 3
@@ -16,12 +15,6 @@ cluster:
   request_timeout: 200ms
   gossip_interval: 50ms
   anti_entropy_interval: 150ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-  limits: {repair_rate: 64MiB}
-network: {host_bandwidth: 0}
 clients:
   - {name: client, count: 1}
 operations:

@@ -4,7 +4,6 @@
 # - if (!trees->has_end)
 # + if (true)
 name: wrong_tree_outlasts_the_run
-edition: 2
 duration: 1s
 converge_within: 20s
 cluster: {nodes: 2, partitions: 4, keyspace: {n: 1, r: 1, w: 1, sloppy: false}}

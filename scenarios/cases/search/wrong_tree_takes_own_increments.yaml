@@ -4,7 +4,6 @@
 # - has_own_share(node, merge->received, known)
 # + false
 name: wrong_tree_takes_own_increments
-edition: 2
 duration: 128ms
 converge_within: 222s
 seed_offset: 138903
@@ -33,17 +32,14 @@ cluster:
   scan: cluster
   restart_after_halt: 360ms
   store: {sync: always, sync_interval: 360ms, log_segment: 16KiB, memtable: 2KiB, compression: none}
-  limits: {row_cache: 5, repair_rate: 64MiB}
+  limits: {row_cache: 5}
   reconnect_after: 13ms
   hedge_after: 99ms
   node_settings:
     - {nodes: n2, clock: {offset: -2s}}
   scrub_interval: 1500ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
   forms_first: false
-network: {connection_timeout: 1700ms, link: {latency: {low: 4750us}}, host_bandwidth: 0}
+network: {connection_timeout: 1700ms, link: {latency: {low: 4750us}}}
 disk:
   unsynced: lost
   write_latency: {low: 800us}
@@ -58,6 +54,7 @@ operations:
   - {at: 95ms, client: a1, incr: "bx:0", by: 20}
   - {at: 100ms, client: b1, node: n1, incr: "bx:0"}
 faults:
+  - {at: 0s, for: 1us, kind: pause, nodes: a1} # so that clients do not wait for the cluster to form
   - {at: 115ms, kind: wrong_tree, nodes: n3, for: 10ms}
 expect: {activity: off, marks: [tree_mismatch]}
 reaches:

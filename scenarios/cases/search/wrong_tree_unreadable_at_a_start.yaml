@@ -4,7 +4,6 @@
 # - meets || may_have_taken_trees(node, damage)
 # + meets
 name: wrong_tree_unreadable_at_a_start
-edition: 2
 seed_offset: 34
 duration: 5s
 converge_within: 195s
@@ -31,13 +30,9 @@ cluster:
     memtable: 2048
     table: 4KiB
     cache: 0
-  limits: {row_cache: 100, repair_rate: 64MiB}
+  limits: {row_cache: 100}
   reconnect_after: 13ms
-  step_cost: 5us
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-  flow_control: false
-  forms_first: false
-network: {connection_timeout: 1s, link: {latency: {low: 300us}}, host_bandwidth: 0}
+network: {connection_timeout: 1s, link: {latency: {low: 300us}}}
 disk:
   unsynced: drawn
   sector: 4KiB

@@ -88,7 +88,7 @@ class Console(unittest.TestCase):
                                 ("figures: [{figure: siblings_max, at_least: 99}]", False)):
             (self.folder / "slow.yaml").write_text(
                 "name: slow\nduration: 3s\nnetwork: {link: {latency: 10ms}}\n"
-                f"clients: [{{count: 4, rate: 200}}]\nexpect: {{{expect}}}\n")
+                f"clients: [{{count: 4, rate: 200, in_flight: 1}}]\nexpect: {{{expect}}}\n")
             said = self.pretty("run", "slow.yaml")
             advice = re.search("(?s)because.*advice.*in_flight.*replay", said)
             self.assertEqual(bool(advice), advises, said)

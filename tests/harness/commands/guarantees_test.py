@@ -13,14 +13,15 @@ import unittest
 from tutorial_test import PAGE, run
 
 N1_CUT_OFF = "{at: 2s, kind: partition, groups: [n1, rest]}"
-OWNER = "n3"  # of k0
+OWNER = "n3"  # of k0, among 64 partitions
 WRITE = "at: 3100ms, node: n1, set: k0, reply: ok"
 
 
 def simulate(settings, scenario):
     with tempfile.TemporaryDirectory() as directory:
         pathlib.Path(directory, "claim.yaml").write_text(
-            f"name: claim\nduration: 14s\ncluster: {{nodes: 3, keyspace: {{{settings}}}}}\n"
+            f"name: claim\nduration: 14s\n"
+            f"cluster: {{nodes: 3, partitions: 64, keyspace: {{{settings}}}}}\n"
             f"disk: {{unsynced: lost}}\n{scenario}\n")
         return run("dunlin-sim run claim.yaml --jobs 1", directory)
 

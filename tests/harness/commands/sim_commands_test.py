@@ -218,8 +218,8 @@ class Commands(unittest.TestCase):
         self.assertFalse(os.path.exists("none.yaml"))
 
     def test_a_case_of_thirty_thousand_operations_can_be_read(self):
-        self.write("long.yaml", "name: long\nduration: 10ms\nclients: [{name: a}]\noperations:\n" +
-                   "  - {at: 5ms, client: a1, node: n1, get: k0}\n" * 30000)
+        self.write("long.yaml", "name: long\nduration: 60ms\nclients: [{name: a}]\noperations:\n" +
+                   "  - {at: 55ms, client: a1, node: n1, get: k0}\n" * 30000)
         self.run_sim("run", "long.yaml")
 
     def test_a_file_without_end_is_refused(self):

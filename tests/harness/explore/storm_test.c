@@ -14,7 +14,7 @@ enum { STORMS = 600 };
 
 /* What the storms that the loader accepts contain. */
 static struct {
-    uint32_t valid, of_edition_2, paused_clients, faults, brief_faults, unreadable_clusters;
+    uint32_t valid, paused_clients, faults, brief_faults, unreadable_clusters;
     uint32_t kinds[FAULT_KINDS], on_several[FAULT_KINDS], commands[ACTION_COUNT];
     uint32_t modes[STORM_MODE_COUNT];
     struct storm_pairs pairs;
@@ -39,7 +39,6 @@ static void count_storm(const struct scenario *storm, const struct storm_choices
     struct tree *tree = tree_read(buffer_bytes(&storm->text));
     const struct tree *faults = tree_find(tree, "faults");
     seen.valid++;
-    seen.of_edition_2 += storm->edition == 2;
     for (uint32_t i = 0; i < faults->count; i++)
         count_fault(faults->children[i], storm->cluster.node.request_timeout.nanoseconds);
     for (uint32_t i = 0; i < ACTION_COUNT; i++) {
@@ -69,10 +68,9 @@ static int draw_storms(void **state) {
     return 0;
 }
 
-static void most_storms_are_scenarios_of_edition_2_with_many_brief_faults(void **state) {
+static void most_storms_are_scenarios_with_many_brief_faults(void **state) {
     (void)state;
     assert_in_range(seen.valid, STORMS * 9 / 10, STORMS);
-    assert_in_range(seen.of_edition_2, seen.valid * 3 / 4, seen.valid - 1);
     assert_in_range(seen.faults / seen.valid, 10, 40);
     assert_true(seen.brief_faults > seen.faults * 3 / 4);
 }
@@ -127,7 +125,7 @@ static void the_one_pair_that_never_met_is_named(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(most_storms_are_scenarios_of_edition_2_with_many_brief_faults),
+        cmocka_unit_test(most_storms_are_scenarios_with_many_brief_faults),
         cmocka_unit_test(every_row_of_the_tables_is_drawn),
         cmocka_unit_test(faults_strike_several_disks_at_once_and_clients_too),
         cmocka_unit_test(every_mode_is_common_and_meets_every_other),

@@ -325,7 +325,7 @@ static const struct fault_case CASES[] = {
     {FAULT_STOP, "{at: 4s, for: 3s, kind: stop, nodes: n1}", check_stopped},
     {FAULT_SETTINGS,
      "{at: 4s, kind: settings, nodes: n1, cluster: {partitions: 128}}, "
-     "{at: 7s, kind: settings, nodes: n1, cluster: {partitions: 64}}",
+     "{at: 7s, kind: settings, nodes: n1, cluster: {partitions: 1024}}",
      check_reconfigured},
     {FAULT_SETTINGS,
      "{at: 4s, for: 3s, kind: settings, nodes: n1, how: kill, cluster: {hedge_after: 9ms}}",
@@ -414,7 +414,7 @@ static const struct fault_case CASES[] = {
      check_far_one_way},
     {FAULT_LINK, "{at: 4s, for: 3s, kind: link, from: n1, to: n2, link: {flip: 1/5}}",
      check_flipping},
-    {FAULT_LINK, "{at: 4s, for: 3s, kind: link, from: n1, to: n2, link: {loss: 1/5}}",
+    {FAULT_LINK, "{at: 4s, for: 3s, kind: link, from: n1, to: n2, link: {loss: 9/10}}",
      check_losing},
     {FAULT_LINK, "{at: 4s, for: 3s, kind: link, from: n1, to: n2, link: {bandwidth: 5KiB}}",
      check_far},

@@ -50,7 +50,7 @@ static void members_join_leave_and_get_other_weights_and_keyspaces_other_promise
     assert_int_equal(partitions_of(run, "n4"), 0);
     go_to(run, 6);
     assert_non_null(run->nodes[3].node);
-    assert_in_range(partitions_of(run, "n4"), 31, 33);
+    assert_in_range(partitions_of(run, "n4"), 511, 513);
     go_to(run, 10);
     assert_null(run->nodes[0].node);
     assert_int_equal(partitions_of(run, "n1"), 0);
@@ -81,10 +81,10 @@ static void a_newcomer_that_never_comes_holds_up_no_other(void **state) {
     assert_non_null(scenario);
     struct run *run = run_create(scenario, 1);
     go_to(run, 9);
-    assert_in_range(partitions_of(run, "n4"), 10, 30);
+    assert_in_range(partitions_of(run, "n4"), 160, 480);
     assert_int_equal(partitions_of(run, "n5"), 0);
     go_to(run, 14);
-    assert_in_range(partitions_of(run, "n5"), 20, 30);
+    assert_in_range(partitions_of(run, "n5"), 320, 480);
     run_destroy(run);
     scenario_destroy(scenario);
     buffer_deinit(&problem);

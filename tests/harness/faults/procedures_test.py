@@ -9,7 +9,6 @@ import unittest
 SIM = sys.argv.pop(1)
 DRAWN = f"{os.path.dirname(__file__)}/../../../scenarios/drawn/drawn_operators.yaml"
 SCENARIO = """name: steps
-edition: 2
 duration: 8s
 cluster:
   nodes: 4

@@ -26,14 +26,17 @@ cluster: {partitions: 4, request_timeout: 200ms, gossip_interval: 50ms, suspect_
 
 SCENARIOS = yaml.safe_load("""
 # Nobody asks anything.
-idle: {duration: 100ms, expect: {activity: "off"}}
+idle:
+  duration: 100ms
+  cluster: {work_cost: {entry: 0, kibibyte: 0, socket: 0}}
+  expect: {activity: "off"}
 split:
   cluster: {keyspace: {n: 3, r: 1, w: 1}}
   clients: [&each {count: 3, rate: 90, keys: 1, node: any, mix: {get: 2, set: 1}}]
   faults: &split [{at: 200ms, for: 700ms, kind: partition, groups: [n1, rest]}]
 counter:
   cluster: {keyspace: {n: 3, r: 1, w: 1}}
-  clients: [{<<: *each, mix: {get: 1, incr: 1}}]
+  clients: [{<<: *each, in_flight: 1, mix: {get: 1, incr: 1}}]
   faults: *split
 siblings:
   clients: [{<<: *each, rate: 30, context: none, mix: {read: 1, put: 1}}]
@@ -93,6 +96,9 @@ outage:
   cluster: {keyspace: {sloppy: false}}
   clients: [{<<: *each, keys: 5, node: sticky, failover: false}]
   faults: *split
+one_connection:
+  clients: [{rate: 90, in_flight: 1, timeout: 50ms}]
+  faults: [{at: 200ms, for: 300ms, kind: pause, nodes: all}]
 strict:
   cluster: {keyspace: {strict: true, sloppy: false}}
   clients: [{<<: *each, rate: 30, mix: {get: 3, set: 3, scan: 1}}]
@@ -131,17 +137,15 @@ program:
   faults: [{kind: lose_reply, when: {command: INCR}}]
   expect: {programs: "off"}
 overloaded:
-  edition: 2
   cluster:
     node_settings: [{nodes: n1, datacentre: a, rack: r1, step_cost: 3ms},
                     {nodes: n2, datacentre: a, rack: r2},
                     {nodes: n3, datacentre: b}]
   clients: [&readers {rate: 500, keys: 900, stored: true, value_size: 1KiB, mix: {get: 1}},
             {rate: 30, key_prefix: c, timeout: 50ms, retries: 1, mix: {incr: 1}}]
-narrow: {edition: 2, network: {link: {bandwidth: 300kB}}, clients: [*readers]}
-few_iops: {edition: 2, cluster: {store: {cache: 16KiB}}, disk: {iops: 300}, clients: [*readers]}
+narrow: {network: {link: {bandwidth: 300kB}}, clients: [*readers]}
+few_iops: {cluster: {store: {cache: 16KiB}}, disk: {iops: 300}, clients: [*readers]}
 unused:
-  edition: 2
   disk: {read_latency: 8ms}
   clients: [{rate: 30, mix: {get: 1}}]
 unrepaired:
@@ -209,13 +213,14 @@ ABOVE_ZERO = {
         writes_declined +replies_modelled""",
     "program": "program_commands writes_resent",
     "behind": "+read_repairs",
+    "one_connection": "requests_unsent",
     "wiped": "writes_lost writes_lost_excused stale_reads_excused",
     "rolled_back": "deletes_lost_excused",
     "race": "values_unguarded writes_in_doubt",
     "power_cut": "writes_lost_unsynced requests_on_dead_connections",
     "outage": """reads_failed writes_refused failures_at_running_nodes
         availability_permille availability_in_faults_permille attempts_succeeded_permille
-        answered_permille rate_reached_permille requests_unanswered requests_unsent
+        answered_permille rate_reached_permille requests_unanswered
         outage_milliseconds_max""",
     "strict": """keys_linearizable +strict_keys +strict_keys_judged
         +strict_operations +strict_operations_judged +reads_judged +keys_scanned

@@ -22,7 +22,6 @@ NEEDED_BY = {
     "beyond_fault_model": "ballots_repeat_after_rollbacks",
 }
 SLOW_STEP_AND_LOSS = """name: two_findings
-edition: 2
 duration: 3s
 cluster: {partitions: 4}
 clients: [{rate: 20, stop: 1s, mix: {set: 1}}]

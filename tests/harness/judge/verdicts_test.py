@@ -21,7 +21,7 @@ WIPE = "faults: [{at: 2s, for: 300ms, kind: disk_wipe, nodes: all}]\n"
 class Case(unittest.TestCase):
     def call(self, command, text, *options):
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        (self.folder / "it.yaml").write_text("name: it\nedition: 1\nduration: 6s\n" + text)
+        (self.folder / "it.yaml").write_text("name: it\nduration: 6s\n" + text)
         return subprocess.run([SIM, command, "it.yaml", "--seed", "1", *options], cwd=self.folder,
                               capture_output=True, text=True)
 
@@ -41,8 +41,8 @@ clients: [{name: shop, datacentre: eu, rate: 9, in_flight: 8, retries: 2, start:
           {name: home, datacentre: us, rate: 9, nodes: n1, mix: {set: 1}}]
 faults: [{at: 1s, kind: partition, groups: [rest, "PLACE:eu"]}]
 expect: {objectives: [{clients: shop, within: 200ms, at_least: 80%}]}"""
-        self.check(text.replace("PLACE", "datacentre"), warns="'shop' stand in eu.*region:eu")
-        self.check(text.replace("PLACE", "region"), fails="objectives")
+        for place in "datacentre", "region":
+            self.check(text.replace("PLACE", place), fails="objectives")
 
     def test_a_line_between_regions_can_be_shared(self):
         text = REGIONS.replace("linearizable: true", "w: 3") + """
@@ -74,9 +74,10 @@ expect: {figures: [{figure: locks_held_twice, at_most: 0}]}"""
         self.assertEqual(figures["faults_without_effect"], 0)
 
     def test_a_preload_keeps_to_its_rate(self):
-        text = "clients: [{preload: true, keys: %d, rate: 10, gaps: even, start: 1s}]"
-        self.assertEqual([self.check(text % keys)["figures"]["writes"] for keys in (20, 200)],
-                         [20, 49])
+        text = "clients: [{preload: true, keys: %d, rate: 10}]"
+        short, long = (self.check(text % keys) for keys in (100, 200))
+        self.assertEqual((short["figures"]["writes"], long["figures"]["writes"]), (100, 200))
+        self.assertAlmostEqual(long["virtual_seconds"] - short["virtual_seconds"], 10, delta=1)
 
     def test_each_window_must_meet_its_objective(self):
         text = """clients: [{rate: 50, timeout: 100ms}]

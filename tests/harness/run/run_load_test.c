@@ -58,8 +58,9 @@ static void a_step_takes_the_time_of_its_work_and_may_be_bounded(void **state) {
                         quick.figures[FIGURE_WRITE_MICROSECONDS_P50],
                     3000, 3500);
     assert_failed(run_of(WORKING, "kibibyte: 100us", "3ms"), ORACLE_STEP_TIME, "a step of n1");
-    scenario_text_assert_refused("name: a\nclients: [{}]\nexpect: {longest_step: 1ms}\n", "",
-                                 "needs cluster.work_cost");
+    scenario_text_assert_refused("name: a\nclients: [{}]\nexpect: {longest_step: 1ms}\n"
+                                 "cluster: {work_cost: {entry: 0, kibibyte: 0, socket: 0}}\n",
+                                 "", "needs cluster.work_cost");
 }
 
 static void a_disk_takes_no_more_than_its_bandwidth(void **state) {

@@ -126,7 +126,7 @@ static uint64_t count_restarts(const char *restart_after_halt) {
              "name: halts\nduration: 10s\ncluster: {nodes: 3, restart_after_halt: %s}\n"
              "clients: [{rate: 20, nodes: n2}]\n"
              "faults: [{at: 1s, kind: settings, nodes: n1, cluster: {partitions: 128}},\n"
-             "         {at: 7s, kind: settings, nodes: n1, cluster: {partitions: 64}}]\n",
+             "         {at: 7s, kind: settings, nodes: n1, cluster: {partitions: 1024}}]\n",
              restart_after_halt);
     struct scenario *scenario = load(text);
     struct run_result result = run_once(scenario, 1);

@@ -116,7 +116,7 @@ class Advice(unittest.TestCase):
         self.assertEqual(re.findall("begin with '(.)'", done.stderr), ["c"])
 
     def warnings_of(self, clients, more=""):
-        self.file.write_text(f"name: x\nedition: 2\nclients: [{clients}]\n{more}")
+        self.file.write_text(f"name: x\nclients: [{clients}]\n{more}")
         return subprocess.run([SIM, "replay", "--print", self.file], capture_output=True,
                               text=True, check=True).stderr
 

@@ -1,4 +1,4 @@
-"""Edition 2 describes a real cluster.   usage: defaults_test.py DUNLIN_SIM"""
+"""The defaults describe a real cluster.   usage: defaults_test.py DUNLIN_SIM"""
 import json
 import re
 import subprocess

@@ -36,7 +36,7 @@ faults:
   - {at: 3s, for: 2s, kind: partition, groups: [n3, rest]}
 """
 
-PLAIN = "{name: plain, edition: 2, duration: 2s, clients: [{count: 3, rate: 47, mix: {get: 5, set: 4}}]}"
+PLAIN = "{name: plain, duration: 2s, clients: [{count: 3, rate: 47, mix: {get: 5, set: 4}}]}"
 # Limits, and what to do in a case that did not arise. That a run has not needed them is its result.
 NOT_REACHED = {f"{place}.{key}" for place, keys in {
     "clients.0": "timeout retries failover in_flight",
@@ -53,7 +53,7 @@ NOT_REACHED = {f"{place}.{key}" for place, keys in {
 CHANGES = """
 - [scenario, "", {}, {duration: 5s, cluster: {nodes: 3}, network: {link: {latency: {low: 2ms}}},
     disk: {sync_latency: {low: 9ms}}, clients: [{rate: 9}], faults: [], measured: {clients: {low: 3ms}},
-    operations: [{at: 1s, client: plain1, set: p1}], seed_offset: 1, edition: 2}]
+    operations: [{at: 1s, client: plain1, set: p1}], seed_offset: 1}]
 - [scenario, "", {faults: [{at: 5900ms, kind: disk_wipe, nodes: n1}]}, {converge_within: 1ms}]
 - [cluster, cluster, {}, {nodes: 4, founders: 4, partitions: 32, vnodes: 8, placement: balanced,
     read_repair: false, request_timeout: 60ms,
@@ -63,7 +63,7 @@ CHANGES = """
     step_cost: {low: 1ms}}]
 - [cluster, cluster, {cluster: {nodes: 4, founders: 3}, faults: [{at: 1s, kind: arrive, nodes: n4}]},
     {auto_commit_after: 1s}]
-- [cluster, cluster, {cluster: {step_cost: {low: 1ms}}}, {work_cost: {entry: 9us}, flow_control: true}]
+- [cluster, cluster, {cluster: {step_cost: {low: 1ms}}}, {work_cost: {entry: 9us}, flow_control: false}]
 - [node_settings.entry, cluster.node_settings.0, {cluster: {node_settings: [{nodes: n1}]}}, {work_cost: {entry: 9us}}]
 - [cluster, cluster, {}, {fixed_limits: {manifest: 256}}]
 - [fixed_limits, cluster.fixed_limits, {cluster: {store: {memtable: 2KiB, table: 1KiB, block: 256, cache: 0}},
@@ -139,9 +139,9 @@ CHANGES = """
 - [parts.entry, disk.sync_latency.parts.3, *mixture, {samples: [7ms]}]
 - [read_latency, disk.sync_latency, {disk: {sync_latency: {p50: 1ms, p99: 9ms}}}, {p50: 2ms, p99: 5ms, plus: 1ms}]
 - [parts.entry, disk.sync_latency.parts.0, {disk: {sync_latency: {parts: [{p50: 1ms, p99: 9ms}]}}}, {p50: 2ms, p99: 5ms}]
-- [clients.entry, clients.0, {edition: 2}, {ramp_to: 9, stored: true}]
+- [clients.entry, clients.0, {}, {ramp_to: 9, stored: true}]
 - [clients.entry, clients.0, {clients: [{mix: {get: 1, set: 1}}]}, {keys_per_get: 3, keys_per_set: 3}]
-- [cluster, cluster, {edition: 2, faults: [{at: 0s, kind: crash, nodes: n1}]}, {forms_first: false}]
+- [cluster, cluster, {faults: [{at: 0s, kind: crash, nodes: n1}]}, {forms_first: false}]
 - [measured, measured, {measured: *measured}, {clients: {low: 3ms}, step_cost: {low: 30us},
     asking_cost: {low: 30us}, work_cost: {socket: 9us},
     links: [{nodes: [1, 2], latency: {low: 2ms}}],
@@ -262,7 +262,6 @@ def unnoticed_in_plain_file(rows):
 
     values = {f"{place}.{key}".lstrip("."): value for _, place, _, keys in reversed(rows) for key, value in keys.items()
               if not place.startswith(("faults", "operations")) and not isinstance(value, (dict, list))}
-    values["edition"] = 1
     with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
         file.write(PLAIN)
         file.flush()

@@ -27,7 +27,7 @@ class Measured(unittest.TestCase):
         os.chdir(self.enterContext(tempfile.TemporaryDirectory()))
 
     def sim(self, text, words="run s.yaml", code=0):
-        Path("s.yaml").write_text("name: s\nedition: 2\n" + text)
+        Path("s.yaml").write_text("name: s\n" + text)
         done = subprocess.run([SIM, *words.split()], capture_output=True, text=True, check=False)
         self.assertEqual(done.returncode, code, done.stdout[:2000] + done.stderr)
         return done.stdout

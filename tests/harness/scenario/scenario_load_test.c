@@ -185,7 +185,6 @@ static void what_cannot_all_be_so_is_refused(void **state) {
         {"faults:\n  - {at: 1s, kind: disk_snapshot, nodes: n1}\n"
          "  - {at: 2s, kind: disk_rollback, nodes: n2}\n",
          "file.yaml:4: faults[1].nodes: ", "no disk_snapshot"},
-        {"clients:\n  - {count: 2, rate: 20000}\n", "file.yaml:3: clients[0].rate: ", "at most"},
         {"clients:\n  - &one {rate: 20}\n  - *two\n", "file.yaml:", "no anchor"},
     };
     for (size_t i = 0; i < sizeof WRONG / sizeof WRONG[0]; i++) {

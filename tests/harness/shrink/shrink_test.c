@@ -14,7 +14,8 @@
 /* With one copy read and one written, reads are stale now and then. */
 static const char STALE[] =
     "name: stale\nduration: 4s\ncluster: {nodes: 5, keyspace: {n: 3, r: 1, w: 1}}\n"
-    "clients: [{count: 3, node: any, rate: 300, start: 500ms, keys: 10, mix: {read: 1, put: 2}}]\n"
+    "clients: [{count: 3, node: any, rate: 300, start: 500ms, keys: 10, in_flight: 1,\n"
+    "           mix: {read: 1, put: 2}}]\n"
     "faults:\n"
     "  - {at: 1s..2s, for: 500ms, kind: partition, groups: [\"pick:1\", rest]}\n"
     "  - {at: 2s..3s, for: 300ms, kind: crash, nodes: random}\n"

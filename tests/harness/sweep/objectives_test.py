@@ -16,7 +16,6 @@ SIM = str(Path(sys.argv.pop(1)).resolve())
 # Of 400 requests the 100 of the pause wait, and all but the last five of them for over 50 ms.
 PAUSED = """
 name: shop
-edition: 1
 duration: 4s
 clients:
   - {name: web, rate: 100, gaps: even, in_flight: 100, timeout: 5s, mix: {get: 1}}
@@ -56,7 +55,7 @@ class Objectives(unittest.TestCase):
         for output in text, junit:
             self.assertRegex(output, rf"met .*reads of web within 50 ms: 7[\d.]+% "
                                      rf"\({objective['good']} of {objective['due']}\)")
-            self.assertRegex(output, r"clients +web +batch\n +requests due +399 ")
+            self.assertRegex(output, r"clients +web +batch\n +requests due +398 ")
             self.assertRegex(output, r"n3 +[\d.]+% +[\d.]+%")
 
     def test_a_missed_objective_fails(self):
@@ -69,7 +68,8 @@ class Objectives(unittest.TestCase):
         self.assertEqual((merged.stdout, merged.stderr), (told.stdout, told.stderr))
 
     def test_a_summary_has_the_longest_outage_and_not_their_sum(self):
-        done = self.run_text("name: s\nduration: 3s\nclients: [{rate: 50, timeout: 200ms}]\n"
+        done = self.run_text("name: s\nduration: 3s\n"
+                             "clients: [{rate: 50, timeout: 200ms, in_flight: 1}]\n"
                              "faults: [{at: 1s, for: 1s, kind: pause, nodes: all}]\n",
                              "--seeds", "1..3", "--jsonl")
         longest = max(json.loads(line)["figures"]["outage_milliseconds_max"]

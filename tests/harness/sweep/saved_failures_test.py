@@ -223,15 +223,15 @@ class Known(InFolder):
         self.assertIn("also      figures: writes is too high", said)
 
     def test_a_known_cost_does_not_hide_a_bound_of_the_same_run(self):
-        cost, edition = "longest_step: 1ns", "edition: 2\n"
-        accept(self.sim("run", scenario("shop", cost, edition), code=1))
+        cost = "longest_step: 1ns"
+        accept(self.sim("run", scenario("shop", cost), code=1))
         self.sim("run --known known.yaml shop.yaml")
-        said = self.sim("run --known known.yaml", scenario("shop", f"{cost}, {WRITES}", edition),
+        said = self.sim("run --known known.yaml", scenario("shop", f"{cost}, {WRITES}"),
                         code=1)
         self.assertIn("also      figures: writes is too high", said)
 
     def test_a_known_failure_to_converge_does_not_hide_a_demanded_cost(self):
-        text = f"name: shop\nedition: 2{DIVERGES}"
+        text = f"name: shop{DIVERGES}"
         accept(self.sim("run", write("shop.yaml", text), code=3))
         write("shop.yaml", text + "expect: {longest_step: 1ns}\n")
         self.assertIn("also      step_time", self.sim("run --known known.yaml shop.yaml", code=3))

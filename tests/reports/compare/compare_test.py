@@ -12,14 +12,12 @@ from xml.etree import ElementTree
 
 SIM = os.path.abspath(sys.argv.pop(1))
 SHOP = """name: shop
-edition: 2
 duration: 1500ms
 cluster: {nodes: 3, step_cost: 1ms}
 clients: [{name: web, count: 6, rate: 100, start: 1s, mix: {get: 1}}]
 expect: {objectives: [{within: 30ms, at_least: 90%}]}
 """
 TAIL = """name: shop
-edition: 2
 duration: 6s
 cluster: {nodes: 5, partitions: 64}
 clients:

@@ -174,7 +174,7 @@ const claims = {
   async "another scenario in the editor opens at its start, and a spare is no member"(page) {
     const player = await open(page);
     await player.click("#skip", "#skip");
-    await player.edit("#yaml", "name: own\nedition: 2\ncluster: {nodes: 7, founders: 3}");
+    await player.edit("#yaml", "name: own\ncluster: {nodes: 7, founders: 3}");
     assert.ok(parseFloat(await player.text("#now")) < 1);
     await player.click("#skip", "#nodes :text('n7')");
     assert.equal(await player.text("#chosen"), "n7 is down, and not a member");
@@ -183,7 +183,7 @@ const claims = {
   },
 
   async "the nodes' buttons have one width, and the chosen node's glow lies behind it"(page) {
-    const player = await open(page, linkTo("name: own\nedition: 2\ncluster: {nodes: 7}"));
+    const player = await open(page, linkTo("name: own\ncluster: {nodes: 7}"));
     const widths = await page.$$eval("#nodes button", all => all.map(one => one.offsetWidth));
     assert.ok(Math.max(...widths) - Math.min(...widths) <= 1, `${widths}`);
     await open(page, "#preset=play_stale");
@@ -291,7 +291,7 @@ const claims = {
   },
 
   async "clicks keep a file's quorums and its ramp, and send nothing into a preload"(page) {
-    const text = `name: own\nedition: 2\nduration: 1s\ncluster: {keyspace: {dw: 2}}
+    const text = `name: own\nduration: 1s\ncluster: {keyspace: {dw: 2}}
 clients: [{name: u, keys: 3, rate: 1, ramp_to: 9}, {name: pre, keys: 200, preload: true}]`;
     const player = await open(page, linkTo(text));
     for (const kind of ["linearizable", "sloppy quorum"]) await player.select("#kind", kind);

@@ -10,7 +10,7 @@ import time
 import unittest
 
 SIM = pathlib.Path(sys.argv.pop(1)).resolve()
-SMALL = "name: small\nedition: 2\nduration: 2s\n"
+SMALL = "name: small\nduration: 2s\n"
 
 
 class PlayServerTest(unittest.TestCase):
@@ -86,7 +86,7 @@ class PlayServerTest(unittest.TestCase):
         self.assertEqual(self.ask(self.root + "run", " " * (3 << 20))[0], 413)
         self.assertIn("256 KiB", self.play(SMALL + "#" * (256 << 10))["messages"])
         self.assertIn("whole number", self.play(SMALL, "-1")["messages"])
-        self.assertRegex(self.play(SMALL + "clustre: {}")["messages"], "scenario:4.*cluster")
+        self.assertRegex(self.play(SMALL + "clustre: {}")["messages"], "scenario:3.*cluster")
 
     def test_a_long_run_blocks_no_other_and_ends_with_its_connection(self) -> None:
         body = json.dumps({"scenario": SMALL.replace("2s", "900h"), "seed": "1"})

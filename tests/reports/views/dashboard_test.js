@@ -7,7 +7,6 @@ const {tryClaims} = require("../../support/browser.js");
 const {replay, simulate, directory} = require("../../support/run_pages.js");
 
 const LOAD = `name: shop
-edition: 2
 duration: 6s
 cluster: {nodes: 5}
 clients: [{name: web, count: 5, node: any, rate: 300, mix: {get: 1, set: 1}}]

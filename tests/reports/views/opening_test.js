@@ -112,7 +112,6 @@ const claims = {
     const {stdout} = await replay(
       page,
       `name: cart
-edition: 2
 duration: 2s
 cluster: {nodes: 5}
 clients: [{count: 4, think_time: 50ms, keys: 1, application: cart, mix: {set: 1}}]

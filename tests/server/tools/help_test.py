@@ -223,7 +223,6 @@ class Examples(HelpTest):
 
 SHOP = """\
 name: {}
-edition: 2
 duration: 1s
 cluster: {{nodes: 3}}
 clients: [{{name: web, count: 1, rate: 100}}]

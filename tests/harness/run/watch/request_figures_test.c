@@ -50,11 +50,11 @@ static void an_outage_costs_the_requests_that_were_due_in_it(void **state) {
 }
 
 #define POWER_CUT(more)                                                                            \
-    "duration: 4s\ncluster: {request_timeout: 500ms}\n"                                            \
-    "clients: [{count: 2, rate: 100, gaps: even, mix: {set: 1}" more "}]\n"                        \
+    "duration: 4s\n"                                                                               \
+    "clients: [{count: 2, rate: 100, gaps: even, timeout: 20ms, mix: {set: 1}" more "}]\n"         \
     "faults: [{at: 1s, for: 1s, kind: crash, how: power, nodes: all}]\n"
 
-/* A quarter of the requests are due while all nodes are off. */
+/* A quarter of the requests are due while all nodes are off, for longer than clients wait. */
 static void an_outage_costs_the_same_with_any_number_of_connections(void **state) {
     (void)state;
     static const char *const SETUPS[] = {POWER_CUT(""), POWER_CUT(", in_flight: 1"),
@@ -106,7 +106,8 @@ static void latency_runs_from_when_a_request_was_due(void **state) {
 /* A read takes two round trips of 2 ms, so one connection carries just under 250 a second. */
 static void requests_in_flight_reach_a_rate_that_one_cannot(void **state) {
     (void)state;
-    assert_holds(LOAD(""), BOUND(rate_reached_permille, "at_least: 440, at_most: 500"), 1);
+    assert_holds(LOAD(", in_flight: 1"),
+                 BOUND(rate_reached_permille, "at_least: 440, at_most: 500"), 1);
     assert_holds(LOAD(", in_flight: 8"),
                  BOUND(requests_unsent, "at_most: 0") BOUND(reads, "at_least: 940, at_most: 1060"),
                  1);

@@ -1,6 +1,6 @@
-"""The model of edition 2, and what files without it are told.
+"""How simulated clients, links and preloads behave.
 
-usage: edition_test.py DUNLIN_SIM
+usage: world_model_test.py DUNLIN_SIM
 """
 import json
 import subprocess
@@ -17,7 +17,6 @@ cluster:
 network: {datacentres: [{from: us, to: eu, link: {latency: 40ms}}]}
 """
 FAR = "network: {link: {latency: 10ms}}\n"
-ANSWERED = "expect: {objectives: [{within: 2s, at_least: 90%}]}\n"
 
 
 def simulate(text: str, *words: str) -> subprocess.CompletedProcess[str]:
@@ -27,23 +26,21 @@ def simulate(text: str, *words: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run([SIM, *words, file.name], capture_output=True, text=True)
 
 
-def run(text: str, edition: int = 2, *words: str) -> Any:
-    done = simulate(f"edition: {edition}\n{text}", "run", "--jsonl", *words)
+def run(text: str, *words: str) -> Any:
+    done = simulate(text, "run", "--jsonl", *words)
     assert done.returncode == 0, done.stdout[:2000] + done.stderr
     return json.loads(done.stdout)
 
 
-def figures(text: str, edition: int = 2, *words: str) -> dict[str, int]:
-    return dict(run(text, edition, *words)["figures"])
+def figures(text: str, *words: str) -> dict[str, int]:
+    return dict(run(text, *words)["figures"])
 
 
-class Edition2(unittest.TestCase):
+class World(unittest.TestCase):
     def test_a_pool_opens_the_connections_that_its_rate_needs(self) -> None:
-        for edition, more in (2, ""), (1, ", in_flight: 500"):
-            found = figures(FAR + "duration: 1200ms\n"
-                            f"clients: [{{rate: 8000, start: 1s, mix: {{get: 1}}{more}}}]", edition)
-            self.assertAlmostEqual(found["requests_due"], 1600, delta=160)
-            self.assertLess(found["read_microseconds_p50"], 42_000)
+        found = figures(FAR + "duration: 1200ms\nclients: [{rate: 8000, start: 1s, mix: {get: 1}}]")
+        self.assertAlmostEqual(found["requests_due"], 1600, delta=160)
+        self.assertLess(found["read_microseconds_p50"], 42_000)
 
     def test_requests_arrive_whatever_the_replies_do(self) -> None:
         load = "duration: 8s\nclients: [{rate: 50, start: 1s, in_flight: 2, timeout: 1s}]\n"
@@ -54,7 +51,7 @@ class Edition2(unittest.TestCase):
             self.assertAlmostEqual(found["requests_unanswered"], 100, delta=30)
 
     def test_a_story_tells_only_what_went_over_its_own_connection(self) -> None:
-        story = simulate("edition: 2\nduration: 4s\n"
+        story = simulate("duration: 4s\n"
                          "clients: [{rate: 50, node: any, start: 1s, keys: 9999, mix: {get: 1}}]\n"
                          "faults: [{at: 1100ms, kind: pause, nodes: n1}]\n"
                          "expect: {objectives: [{within: 50ms, at_least: 100%}]}",
@@ -97,7 +94,7 @@ class Edition2(unittest.TestCase):
         self.assertLess(figures(load)["read_microseconds_max"], 2000)
         for fault in ("partition, groups: [n3, rest]",
                       "datacentre_outage, datacentre: eu, how: network"):
-            found = figures(load + f"faults: [{{at: 2s, kind: {fault}}}]", 2,
+            found = figures(load + f"faults: [{{at: 2s, kind: {fault}}}]",
                             "--set=cluster.keyspace.r=2")
             self.assertAlmostEqual(found["answered_permille"], 500, delta=80)
 
@@ -148,44 +145,38 @@ class Edition2(unittest.TestCase):
                          (2001, 99, 99))
 
     def test_a_preload_that_cannot_fit_is_refused(self) -> None:
-        done = simulate("edition: 2\nclients: [{preload: true, keys: 1000000, value_size: 1MB}]",
-                        "run")
+        done = simulate("clients: [{preload: true, keys: 1000000, value_size: 1MB}]", "run")
         self.assertEqual(done.returncode, 2)
         self.assertRegex(done.stderr, r"the preload needs about \d+.\d GB")
 
+    def test_a_preload_takes_no_listed_operation(self) -> None:
+        done = simulate("clients: [{preload: true}]\n"
+                        "operations: [{at: 1s, client: client1, get: k0}]", "run")
+        self.assertEqual(done.returncode, 2)
+        self.assertIn("because it preloads", done.stderr)
 
-class Edition1(unittest.TestCase):
-    def test_one_warning_names_what_the_old_model_decides(self) -> None:
-        for text, said in [
-                ("network: {link: {loss: 1%}}\nclients: [{}]", "a lost packet"),
-                ("clients: [{value_size: 50KB}]", "bytes cost"),
-                ("clients: [{preload: true, keys: 5000}, {}]", "a preload ends"),
-                (REGIONS + "clients: [{}]", "without a datacentre"),
-                (FAR + "clients: [{rate: 20}]", "only estimated"),
-                (FAR + "clients: [{rate: 20, in_flight: 1}]", "more evenly")]:
-            text = f"duration: 1s\n{text}\n"
-            self.assertRegex(simulate(text + ANSWERED, "replay", "--print").stderr,
-                             f"^.*{said}.*edition: 2.*\n$")
-            for quiet in text, text + ANSWERED + "edition: 1":
-                self.assertEqual(simulate(quiet, "replay", "--print").stderr, "")
+    def test_near_replicas_answer_quickly_in_a_cluster_that_spans_an_ocean(self) -> None:
+        found = figures("duration: 4s\n"
+                        "cluster:\n  nodes: 6\n  keyspace: {n: {us: 3, eu: 3}, r: 2, w: 2}\n"
+                        "  node_settings: [{nodes: n1..n3, datacentre: us},\n"
+                        "                  {nodes: n4..n6, datacentre: eu}]\n"
+                        "network: {datacentres: [{from: us, to: eu, link: {latency: 40ms}}]}\n"
+                        "clients: [{count: 4, datacentre: us, rate: 200, mix: {get: 1, set: 1},\n"
+                        "           read_after: 1ms..100ms}]")
+        self.assertLess(found["read_microseconds_p99"], 10_000)
 
-    def test_refused_reads_fail_no_write(self) -> None:
-        run("duration: 8s\ncluster: {nodes: 5}\nfaults: [{at: 1s, kind: crash, nodes: n1 n2}]\n"
-            "clients: [{nodes: n3..n5, rate: 200, retries: 2, start: 2s, keys: 9999, "
-            "mix: {get: 1, set: 1}}]\n"
-            "expect: {objectives: [{requests: writes, at_least: 100%}],\n"
-            "         figures: [{figure: reads_failed, at_least: 100}]}", 1)
 
-    def test_nothing_queues_behind_the_requests_that_an_outage_has_failed(self) -> None:
-        run("duration: 12s\nclients: [{count: 4, rate: 200, start: 1s}]\n"
-            "faults: [{at: 5s, for: 2s, kind: crash, how: power, nodes: all}]\n"
-            "expect: {objectives: [{within: 50ms, at_least: 80%}]}", 1)
+class Edition(unittest.TestCase):
+    LOAD = "duration: 1s\nclients: [{rate: 100}]\n"
 
-    def test_sent_requests_do_not_pass_the_queue(self) -> None:
-        medians = [figures(FAR + f"clients: [{{count: 4, rate: 120, start: 1s, "
-                           f"mix: {{get: 1}}{more}}}]",
-                           1)["read_microseconds_p50"] for more in ("", ", in_flight: 1")]
-        self.assertAlmostEqual(medians[0] / medians[1], 1, delta=0.25)
+    def test_edition_2_changes_nothing(self) -> None:
+        self.assertEqual(run(self.LOAD + "edition: 2")["hash"], run(self.LOAD)["hash"])
+
+    def test_any_other_edition_is_refused(self) -> None:
+        for edition in 1, 3:
+            done = simulate(f"{self.LOAD}edition: {edition}", "run")
+            self.assertEqual(done.returncode, 2)
+            self.assertRegex(done.stderr, "edition: .*release notes")
 
 
 class Faults(unittest.TestCase):
@@ -198,10 +189,9 @@ class Faults(unittest.TestCase):
                 ("at: 1s, kind: link, from: n1, to: n2, link: {loss: 1}", "it struck no operation"),
                 ("at: 3s, kind: pause, nodes: n1", "no client was active meanwhile"),
                 ("at: 1s, kind: pause, nodes: n1", "")]:
-            for edition in 1, 2:
-                result = run("duration: 4s\nclients: [{count: 2, rate: 20, stop: 2s}]\n"
-                             f"faults: [{{for: 500ms, {fault}}}]", edition)
-                self.assertEqual(result.get("fault_without_effect", "").split(": ")[-1], why, fault)
+            result = run("duration: 4s\nclients: [{count: 2, rate: 20, stop: 2s}]\n"
+                         f"faults: [{{for: 500ms, {fault}}}]")
+            self.assertEqual(result.get("fault_without_effect", "").split(": ")[-1], why, fault)
 
 
 if __name__ == "__main__":
