@@ -73,14 +73,14 @@ def scenario_keys(simulator):
 
 
 def knows_setting(dunlin, path, key):
-    """No setting takes the value that is given here, so the node never starts."""
+    """A known key may refuse the value that is given here, but is not called unknown."""
     text = f"{{{key}: [[[]]]}}"
     for part in reversed(path.split(".")[1:] if path != "." else []):
         text = f"{{{part[:-2]}: [{text}]}}" if part.endswith("[]") else f"{{{part}: {text}}}"
     with open("probe.yaml", "w") as file:
         file.write(text)
-    answer = run(dunlin, "serve", "--config", "probe.yaml")
-    assert answer.returncode == 2, answer
+    answer = run(dunlin, "serve", "--check", "--config", "probe.yaml")
+    assert answer.returncode in (0, 2), answer
     return not re.search(r"(?i)(unknown|unexpected) key", answer.stderr)
 
 
