@@ -200,13 +200,16 @@ static void take_page(struct session *session, struct key_walk *walk, const stru
 }
 
 /* The operation on the pending key at this offset; moves the offset behind it. */
-static struct operation pending_at(const struct key_walk *walk, size_t *offset) {
+static struct operation pending_at(const struct session *session, const struct key_walk *walk,
+                                   size_t *offset) {
     struct reader reader =
         reader_of(bytes_slice(buffer_bytes(&walk->pending), *offset, walk->pending.size - *offset));
     uint8_t r = reader_u8(&reader);
     struct operation operation = session_operation(OPERATION_GET, reader_bytes(&reader));
     CHECK(!reader.failed);
-    operation.r = r;
+    /* A linearizable keyspace takes no smaller R, even with fewer hosts than replicas. */
+    if (!node_keyspace_of(session->node, operation.key)->linearizable)
+        operation.r = r;
     *offset = walk->pending.size - reader.left;
     return operation;
 }
@@ -219,7 +222,7 @@ static void take_result(struct session *session, struct key_walk *walk, uint32_t
         take_page(session, walk, result->page);
     } else if (is_shown(session, walk, result)) {
         size_t offset = index - 1;
-        show(session, walk, full_key_split(pending_at(walk, &offset).key));
+        show(session, walk, full_key_split(pending_at(session, walk, &offset).key));
     }
 }
 
@@ -283,7 +286,7 @@ static void submit_page(struct session *session, struct key_walk *walk) {
 
 static void submit_key(struct session *session, struct key_walk *walk) {
     uint32_t index = (uint32_t)walk->submitted + 1;
-    struct operation operation = pending_at(walk, &walk->submitted);
+    struct operation operation = pending_at(session, walk, &walk->submitted);
     walk->under_way++;
     session_submit(session, walk->sequence, index, &operation);
 }
