@@ -38,24 +38,35 @@ static bool take_setting(const char *word, struct keyspace_texts *texts, struct 
     return refuse(problem, word, "': a keyspace has no such setting");
 }
 
-bool change_keyspace_concerns(const struct map_change *change, const char *name) {
-    const struct keyspace_config *keyspace = &change->keyspace;
+static bool is_named(const struct keyspace_config *keyspace, const char *name) {
+    return name == NULL ? keyspace_is_default(keyspace)
+                        : bytes_equal(keyspace->name, bytes_of_text(name));
+}
+
+static const struct keyspace_config *find_target(const struct map_contents *map, const char *name) {
+    uint32_t count;
+    const struct keyspace_config *keyspaces = map_target_keyspaces(map, &count);
+    for (uint32_t i = 0; i < count; i++) {
+        if (is_named(&keyspaces[i], name))
+            return &keyspaces[i];
+    }
+    return NULL;
+}
+
+/* The change may give the keyspace another name. */
+bool change_keyspace_concerns(const struct map_contents *map, const struct map_change *change,
+                              const char *name) {
+    const struct keyspace_config *target = find_target(map, name);
     return change->kind == MAP_KEYSPACE &&
-           (name == NULL ? keyspace_is_default(keyspace)
-                         : bytes_equal(keyspace->name, bytes_of_text(name)));
+           (is_named(&change->keyspace, name) ||
+            (target != NULL && keyspace_compare(target, &change->keyspace) == 0));
 }
 
 /* As it is planned, else as it is to become, or is; null: there is none. */
 static const struct keyspace_config *find(const struct map_contents *map, const char *name) {
-    uint32_t count;
-    const struct keyspace_config *keyspaces = map_target_keyspaces(map, &count), *found = NULL;
-    for (uint32_t i = 0; i < count && found == NULL; i++) {
-        if (name == NULL ? keyspace_is_default(&keyspaces[i])
-                         : bytes_equal(keyspaces[i].name, bytes_of_text(name)))
-            found = &keyspaces[i];
-    }
+    const struct keyspace_config *found = find_target(map, name);
     for (uint32_t i = 0; i < map->staged_count; i++) {
-        if (change_keyspace_concerns(&map->staged[i], name))
+        if (change_keyspace_concerns(map, &map->staged[i], name))
             found = &map->staged[i].keyspace;
     }
     return found;

@@ -20,7 +20,8 @@ MUST_USE bool change_keyspace_read(const struct map_contents *map, const char *n
                                    char **settings, int count, struct map_change *change,
                                    struct buffer *problem);
 /* Whether the planned change is about the keyspace of this name; null as above. */
-bool change_keyspace_concerns(const struct map_change *change, const char *name);
+bool change_keyspace_concerns(const struct map_contents *map, const struct map_change *change,
+                              const char *name);
 /* "keyspace default: n 5, r 3, w 3", a line each, for keyspaces that change now. */
 void change_keyspace_describe_changes(const struct map_contents *map, struct buffer *to);
 /* What an operator should know before the change begins; a sentence a line. */

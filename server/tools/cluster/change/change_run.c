@@ -217,7 +217,9 @@ static uint32_t count_others(const struct change_options *options) {
     uint32_t count = 0;
     for (uint32_t i = 0; i < map->staged_count; i++) {
         const struct map_change *change = &map->staged[i];
-        count += request->kind == MAP_KEYSPACE ? !change_keyspace_concerns(change, request->name)
+        count += request->kind == MAP_KEYSPACE
+                     ? !change_keyspace_concerns(cluster_map_contents(options->client.map), change,
+                                                 request->name)
                  : options->is_by_host ? !change_host_concerns(options->client.map, change, request)
                                        : !is_about_member(change, request);
     }
