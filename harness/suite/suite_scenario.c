@@ -13,7 +13,6 @@ static const char LIKE_ONE_REDIS[] =
     "cluster:\n"
     "  nodes: 1\n"
     "  redis_mode: standalone\n"
-    "  scripts: true\n"
     "  keyspace: {n: 1, r: 1, w: 1, linearizable: true, atomicity: best_effort}\n";
 
 static struct scenario *load_given(const struct suite_options *options, struct buffer *problem) {

@@ -37,11 +37,11 @@ listen_peers: 127.0.0.1:8000
 # A key has n replicas. A read waits for r of them, a write for w.
 keyspaces:
   - {name: default, prefix: "", n: 3, r: 2, w: 2}
-  # For locks and compare-and-set. A cluster from before release 0.6 ignores this entry.
+  # For locks and compare-and-set. Only a new cluster takes this entry.
   - {name: cas, prefix: "cas:", n: 3, linearizable: true, atomicity: best_effort,
      survives_flush: true, new_clusters_only: true}
 
-# Rate limiters and locks send Lua scripts. Turn them on only for users that you trust.
+# A new cluster runs Lua scripts for users with the right `scripting`. An upgraded one needs:
 #scripts: true
 
 # none, error, warning, info or detail. `journalctl -u dunlin` shows the log.

@@ -195,6 +195,5 @@ void init_plan_append_file(const struct init_plan *plan, uint32_t index, struct 
         append_format(to, "  - {name: default, prefix: \"\", n: %u, r: %u, w: %u}\n", replicas,
                       replicas / 2 + 1, replicas / 2 + 1);
     append_format(to, INIT_LINEARIZABLE, replicas);
-    text_append(to, "\n" INIT_RECOMMENDED);
-    text_append(to, plan->is_linearizable ? INIT_SINGLE_SERVER : "");
+    text_append(to, plan->is_linearizable ? "\n" INIT_SINGLE_SERVER : "");
 }

@@ -12,10 +12,6 @@
 #include "server/yaml/config_file.h"
 
 enum init_secret { INIT_ADMIN_PASSWORD, INIT_APP_PASSWORD, INIT_PEER_SECRET, INIT_SECRETS };
-/* What suits a new cluster better than the defaults, which keep the meaning that was released. */
-#define INIT_RECOMMENDED                                                                           \
-    "# Rate limiters and locks send Lua scripts. Allow `scripting` only to users you trust.\n"     \
-    "scripts: true\n"
 /* An item of `keyspaces`, with a format for n. Its `atomicity` allows MULTI on two keys. */
 #define INIT_LINEARIZABLE                                                                          \
     "  # For locks and compare-and-set: keys that begin with cas: are linearizable.\n"             \

@@ -83,7 +83,6 @@ static bool write_config(const struct local_cluster *cluster, uint64_t node, cha
                 (unsigned)cluster->r, (unsigned)cluster->w);
     if (cluster->has_linearizable)
         fprintf(file, INIT_LINEARIZABLE, (unsigned)cluster->n);
-    fputs(INIT_RECOMMENDED, file);
     fputs(cluster->is_linearizable ? INIT_SINGLE_SERVER : "", file);
     fprintf(file, "members:\n");
     for (uint64_t i = 0; i < cluster->nodes; i++)

@@ -27,7 +27,7 @@ static void read_file(const char *directory, const char *name, char text[4096]) 
 static void a_second_node_on_a_directory_ends_and_the_first_goes_on(void **state) {
     (void)state;
     struct test_cluster cluster;
-    cluster_start(&cluster, 1, "keyspaces:\n  - {name: default, n: 1, r: 1, w: 1}\n");
+    cluster_start(&cluster, 1, "");
     redisContext *client = cluster_connect(&cluster, 0);
     expect(client, "OK", "SET fruit apple");
     char directory[TEST_PATH_SIZE + 8], output[4096];

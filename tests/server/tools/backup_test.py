@@ -113,7 +113,8 @@ class Backup(BackupTest):
                  if key in expected or key not in acknowledged}
         self.assertEqual(found, expected)
         self.assertEqual(ask(new.port, "GET", "pair"), b"a")
-        self.assertEqual(ask(new.port, "CLUSTER", "KEYSPACES"), keyspaces)
+        self.assertEqual([one for one in ask(new.port, "CLUSTER", "KEYSPACES") if one[1] != b"cas"],
+                         keyspaces)
 
         self.assertIn("holds keys already", self.restore(new, code=1))
         self.restore(new, "--overwrite")
@@ -302,12 +303,12 @@ class Backup(BackupTest):
                         cluster.data(name))
         cluster.launch("n2", "--join", cluster.address)
         wait_until(lambda: cluster.info("n2"), "n2 starts without anybody to ask")
-        self.assertNotIn("in its file", cluster.log("n1"))
+        self.assertNotIn("not in force", cluster.log("n1"))
         cluster.settings = "keyspaces: [{name: default, n: 1}]\n"
         cluster.launch("n1")
         cluster.wait()
-        self.assertIn("ignores the keyspaces in its file", cluster.log("n1"))
-        self.assertNotIn("ignores the keyspaces", cluster.log("n2"))
+        self.assertIn("'default' is not in force as the file has it", cluster.log("n1"))
+        self.assertNotIn("not in force", cluster.log("n2"))
         self.assertEqual(cluster.contents(), {b"key": [b"value"]})
         self.assertIn("not empty", self.dunlin("backup", "restore", self.backups, "--node", "n1",
                                                "--dir", cluster.data("n1"), code=1))

@@ -6,7 +6,7 @@ import time
 import unittest
 
 import redis
-from real_cluster import Cluster, ClusterTest, ReplyError, ask, free_ports, wait_until
+from real_cluster import Cluster, ClusterTest, ReplyError, ask, wait_until
 
 
 class Consensus(ClusterTest):
@@ -15,22 +15,15 @@ class Consensus(ClusterTest):
         text = pathlib.Path(self.directory, "files/n1.yaml").read_text()
         return re.search(r"^keyspaces:\n(  .*\n)+", text, re.M)[0]
 
-    def test_a_founder_that_never_starts_is_removed_as_the_refusal_says(self):
+    def test_a_founder_that_never_starts_is_given_up_and_the_locks_stay(self):
         cluster = Cluster(f"{self.directory}/cluster", 3, self.settings_of_init())
         self.addCleanup(cluster.kill)
         at = ("--address", cluster.address)
         for name in ("n1", "n2"):
             cluster.launch(name)
         wait_until(lambda: ask(cluster.port, "PING"), "n1 takes clients")
-        remove = ("cluster", "remove", "n3", "--now", "--wait", *at)
-        wait_until(lambda: re.search("Start n3 first.*dunlin cluster address.*remove it",
-                                     self.dunlin(*remove, code=1)), "only n3 is missed")
-        peers, clients = (f"127.0.0.1:{port}" for port in free_ports(2))
-        cluster.launch("n3", "--listen", clients, "--listen-peers", peers)
-        wait_until(lambda: ask(int(clients.split(":")[1]), "PING"), "n3 takes clients")
-        self.dunlin("cluster", "address", f"n3={peers},{clients}", *at)
-        self.dunlin("cluster", "health", "--wait", *at)
-        self.dunlin(*remove)
+        self.dunlin("cluster", "give-up", "n3", "--now", "--wait", *at)
+        self.dunlin("cluster", "upgrade", "--wait", "2m", *at)
         wait_until(lambda: ask(cluster.port, "HSET", "cas:h", "f", "v") >= 0, "hashes are offered")
 
     def test_the_keyspace_of_init_loses_no_increment_with_a_member_down(self):

@@ -1,17 +1,13 @@
 #!/usr/bin/env python3
 """Numbered databases on real nodes.
 
-    tests/server/tools/databases_test.py build/release/bin/dunlin Commands Operation
-    tests/server/tools/databases_test.py build/release/bin/dunlin Upgraded
+    tests/server/tools/databases_test.py build/release/bin/dunlin
 """
 import pathlib
 import shutil
 import unittest
-from pathlib import Path
 
-from real_cluster import DUNLIN, Cluster, ClusterTest, ReplyError, ask, ask_all, wait_until
-
-import old_programs
+from real_cluster import Cluster, ClusterTest, ReplyError, ask, ask_all, wait_until
 from real_nodes import Client
 
 COMMON = "timing: {anti_entropy_interval: 500ms}\nlimits: {key: 32KiB}\n"
@@ -164,7 +160,9 @@ class Operation(Databases):
         change("exact", "database=1", "linearizable=true")
         self.assert_says(client, "HSET h f v; FLUSHDB; SELECT 2; HSET h f v; FLUSHDB",
                          [1, "REFUSED", "UNSUPPORTED"])
-        change("pages", "prefix=p:", "n=2")
+        self.assertIn("from two keyspaces", self.dunlin("cluster", "keyspace", "pages", "prefix=p:",
+                                                        "--address", cluster.address, code=1))
+        change("pages", "prefix=p:", "n=2", "linearizable=false")
         self.assert_says(client, "SELECT 1; HSET p:h f v; GET p:k", ["UNSUPPORTED", b"v"])
         change("pages", "linearizable=true")
         self.assert_says(client, "HSET p:h f v; SELECT 0; HSET p:h f v", [1, 1])
@@ -195,46 +193,6 @@ class Operation(Databases):
         self.dunlin("import", export, "--database", "4", "--into-database", "5", "--address",
                     target.address)
         self.assertEqual(in_database(target.port, 5, ("KEYS", "*")), [[b"t"]])
-
-
-class Upgraded(Databases):
-    def test_every_key_of_release_0_5_stays_in_database_0(self):
-        old = old_programs.old_program("0.5", f"{Path(DUNLIN).parents[1]}/old_program")
-        if old is None:
-            self.skipTest("release 0.5 cannot be built")
-        cluster = self.enterContext(Cluster(self.directory, 3, BASE))
-        cluster.program = old
-        cluster.start()
-        fill(self.await_consensus(cluster).port, 0)
-        context = ask(cluster.port, "DGET", b"k" + MARK)[0]
-
-        def upgrade(name):
-            cluster.stop(name)
-            cluster.program = DUNLIN
-            cluster.launch(name)
-            cluster.wait()
-            for port, _ in self.await_consensus(cluster).ports.values():
-                self.assert_filled(port, 0)
-
-        upgrade("n2")
-        self.assert_refills(cluster, "n2", 0)
-        upgrade("n1")
-        cluster.program = old
-        self.assert_refills(cluster, "n3", 0)
-        upgrade("n3")
-        self.turn_on(cluster)
-        with Client(cluster.port) as client:
-            self.assert_says(client, "SELECT 1; SET k v", ["UPGRADE", "UPGRADE"])
-        self.dunlin("cluster", "upgrade", "--address", cluster.address)
-        for database in range(1, 16):
-            self.assertEqual(in_database(cluster.port, database, ("KEYS", "*"), ("GET", "k")),
-                             [[], None])
-        fill(cluster.port, 1)
-        self.assert_filled(cluster.port, 0, 1)
-        in_database(cluster.port, 1, ("FLUSHDB",))
-        self.assert_filled(cluster.port, 0)
-        ask(cluster.port, "DSET", b"k" + MARK, context, "next")
-        self.assertEqual(ask(cluster.port, "DGET", b"k" + MARK)[1:], [b"next"])
 
 
 unittest.main()

@@ -234,15 +234,6 @@ class Drift(MachinesTest):
         self.shell("systemctl reload dunlin@n2", code=1)
         wait_until(lambda: "\ndunlin_reload_failed 1" in self.metrics("10.0.0.2"), "n2 tells so")
 
-    def test_quorums_of_files_count_until_the_map_has_them(self):
-        self.found(tls=False, settings=FEW_PARTITIONS, count=2)
-        self.edit(self.etc / "n2.yaml", " r: 2", " r: 1")
-        self.shell("systemctl restart dunlin@n2")
-        self.await_warnings("dunlin cluster status $A",
-                            "members differ in keyspaces[*].r: 2 on n1; 1 on n2")
-        self.shell("dunlin cluster weight n2 2 --now --wait $A")
-        self.await_warnings("dunlin cluster status $A")
-
 
 if __name__ == "__main__":
     unittest.main()

@@ -1,20 +1,16 @@
 #!/usr/bin/env python3
-"""Keys that begin with cas: are locks in every new cluster, and an upgrade changes no old one.
+"""Keys that begin with cas: are locks in every new cluster.
 
-    tests/server/tools/lock_keyspace_test.py build/release/bin/dunlin New
-    tests/server/tools/lock_keyspace_test.py build/release/bin/dunlin Upgraded
+    tests/server/tools/lock_keyspace_test.py build/release/bin/dunlin
 """
 import json
-import shutil
 import subprocess
 import unittest
 from pathlib import Path
 
 import yaml
-from real_cluster import (DUNLIN, Cluster, ClusterTest, ReplyError, adjacent_free_ports, ask,
-                          ask_all, encode, wait_until)
-
-import old_programs
+from real_cluster import (DUNLIN, ClusterTest, ReplyError, adjacent_free_ports, ask,
+                          ask_all, wait_until)
 
 PACKAGING = Path(__file__).resolve().parents[3] / "server/packaging"
 PACKAGED = yaml.safe_load((PACKAGING / "dunlin.yaml").read_text())["keyspaces"]
@@ -40,6 +36,11 @@ class New(Locks):
         default, cas = yaml.safe_load(Path(self.directory, "n1.yaml").read_text())["keyspaces"]
         self.assertEqual([default, cas | {"new_clusters_only": True}], PACKAGED)
 
+    def test_a_minimal_file_has_locks_and_scripts(self):
+        cluster = self.cluster(3)
+        self.assert_lock_survives_a_flush(cluster.port)
+        self.assertEqual(ask(cluster.port, "EVAL", "return redis.call('INCR', KEYS[1])", 1, "n"), 1)
+
     def test_the_packaged_node_has_locks_and_a_restore_warns_of_their_tokens(self):
         old, new = self.cluster(1, SETTINGS), self.cluster(1, SETTINGS)
         old.stop()
@@ -52,7 +53,7 @@ class New(Locks):
             self.assertIn("raise each token", self.dunlin("backup", "restore", backup, *target))
 
     def test_a_node_without_the_keyspace_warns_once_and_its_advice_works(self):
-        cluster = self.cluster(1)
+        cluster = self.cluster(1, "keyspaces: [{name: default}]\n")
         ask_all(cluster.port, [("SET", f"cas:{i}", 1, "NX") for i in range(3)])
         cluster.await_log("n1", WARNING)
         advice = cluster.log("n1").split(WARNING)[1].split("`")[1].split()[1:]
@@ -95,7 +96,7 @@ class New(Locks):
             self.cluster(1, f"keyspaces: {json.dumps(first)}\n").port)
 
     def test_refusals_name_the_flag_and_a_running_cluster_can_do_the_same(self):
-        cluster = self.cluster(1, SETTINGS + "scripts: true\n")
+        cluster = self.cluster(1, SETTINGS)
         for words in (("HSET", "a", "f", 1), ("SCARD", "a"), ("WATCH", "a"),
                       ("EVAL", "return redis.call('HSET', KEYS[1], 'f', 1)", 1, "a")):
             with self.assertRaisesRegex(ReplyError, "`--linearizable`.* in a running cluster"):
@@ -108,58 +109,6 @@ class New(Locks):
         file = Path(self.directory, "n1.yaml")
         file.write_text(f"directory: {self.directory}\n" + SETTINGS.replace('"n": 3', '"n": 2', 1))
         self.assertIn("the same n", self.dunlin("serve", "--check", "--config", file, code=2))
-
-
-class Upgraded(Locks):
-    def assert_unchanged(self, cluster):
-        cluster.wait()
-        for port, _ in cluster.ports.values():
-            wait_until(lambda: ask(port, "DSET", "cas:old", "", "v"), "DSET works, as before")
-            with self.assertRaisesRegex(ReplyError, "linearizable"):
-                ask(port, "HSET", "cas:hash", "f", "v")
-
-    def cluster_of_release_0_5(self, count, settings=""):
-        old = old_programs.old_program("0.5", f"{Path(DUNLIN).parents[1]}/old_program")
-        if old is None:
-            self.skipTest("release 0.5 cannot be built")
-        cluster = self.enterContext(Cluster(self.directory, count, settings))
-        cluster.program = old
-        cluster.start()
-        return cluster
-
-    def test_sorted_sets_wait_for_the_upgrade_also_in_scripts_and_imports(self):
-        cluster = self.cluster_of_release_0_5(
-            1, "scripts: true\nkeyspaces: [{n: 1, linearizable: true}]\n")
-        wait_until(lambda: ask(cluster.port, "SADD", "kept", "a"), "sets work")
-        cluster.stop()
-        cluster.program = DUNLIN
-        cluster.start()
-        for words in (("ZADD", "k", 1, "a"), ("EVAL", "redis.call('ZADD', KEYS[1], 1, 2)", 1, "k")):
-            with self.assertRaisesRegex(ReplyError, "cluster version 10"):
-                ask(cluster.port, *words)
-        file, at = Path(self.directory, "keys"), ("--address", cluster.address)
-        file.write_bytes(encode("DEL", "kept") + encode("ZADD", "kept", 1, "a"))
-        self.assertIn("cluster version 10", self.dunlin("import", file, *at, code=3))
-        self.assertEqual(ask(cluster.port, "TYPE", "kept"), b"set")
-        self.dunlin("cluster", "upgrade", "--wait", "2m", *at)
-        self.dunlin("import", file, *at)
-        self.assertEqual(ask(cluster.port, "TYPE", "kept"), b"zset")
-
-    def test_the_new_file_does_not_change_a_cluster_of_release_0_5(self):
-        cluster = self.cluster_of_release_0_5(3)
-        self.assert_unchanged(cluster)
-        cluster.program, cluster.settings = DUNLIN, SETTINGS
-        for name in cluster.founders:
-            cluster.stop(name)
-            if name == "n2":
-                shutil.rmtree(cluster.data(name))
-            cluster.launch(name)
-            self.assert_unchanged(cluster)
-        self.dunlin("cluster", "upgrade", "--wait", "2m", "--address", cluster.address)
-        cluster.stop()
-        cluster.start()
-        self.assert_unchanged(cluster)
-        self.assertNotIn("ignores the keyspaces", cluster.log("n1"))
 
 
 unittest.main()

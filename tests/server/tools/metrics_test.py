@@ -75,8 +75,9 @@ class Port(MetricsTest):
         port = cluster.metrics["n1"]
         status = json.loads(self.dunlin("cluster", "health", "--address", cluster.address,
                                         "--wait", "2m", "--json"))
+        default, = (one for one in status["keyspaces"] if one["name"] == "default")
         counted = {one["of"]: [one["reads"]["may_fail"], one["writes"]["may_fail"]]
-                   for one in status["keyspaces"][0]["failures"]}
+                   for one in default["failures"]}
         self.assertEqual(counted, {"node": [1, 2], "rack": [1, 1]})
         self.assertEqual(counted, {unit: may_fail(port, unit) for unit in counted})
 

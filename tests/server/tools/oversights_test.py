@@ -8,8 +8,9 @@ class OversightsTest(ClusterTest):
     def test_two_nodes_with_three_replicas_are_degraded_but_may_be_restarted(self):
         at = ("--address", self.cluster(2).address)
         self.assertRegex(self.dunlin("cluster", "health", "--wait", *at),
-                         "(?s)^DEGRADED.*default has only 2 of its 3 replicas")
-        self.dunlin("cluster", "keyspace", "n=2", "--now", "--wait", *at)
+                         "(?s)^DEGRADED.*has only 2 of its 3 replicas")
+        for name in ("default", "cas"):
+            self.dunlin("cluster", "keyspace", name, "n=2", "--now", "--wait", *at)
         self.assertNotIn("replicas", self.dunlin("cluster", "health", "--wait", *at))
 
     def test_status_names_checkpoints(self):

@@ -65,7 +65,7 @@ class Nodes(ClusterTest):
 
     def test_log_and_metric_name_each_command_once_and_no_made_up_one(self):
         metrics = f"127.0.0.1:{free_ports(1)[0]}"
-        cluster = self.cluster(1, f"listen_metrics: {metrics}\n")
+        cluster = self.cluster(1, f"listen_metrics: {metrics}\nscripts: false\n")
         for i in range(50):
             for words in (["eval", "x", 0], ["GEORADIUSBYMEMBER_RO"], ["SELECT", i + 16],
                           ["CLIENT", "TRACKING", "ON"], [f"hunter{i}"]):

@@ -67,7 +67,7 @@ class Nodes(Types):
                          [b"cas:full", b"cas:tags"])
         self.assertEqual(ask(new.port, "SCAN", 0, "TYPE", "zset", "COUNT", 99)[1], [b"cas:ranks"])
 
-        plain = self.cluster(1)
+        plain = self.cluster(1, "keyspaces: [{name: default}]\n")
         said = self.dunlin("import", export, "--address", plain.address, code=3)
         for line in ("`linearizable: true`", "(hash): cas:cart", "(set): cas:tags", "imported 1 "):
             self.assertIn(line, said)
