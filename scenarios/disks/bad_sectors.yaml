@@ -13,7 +13,7 @@ cluster:
   anti_entropy_interval: 1s
   store: {memtable: 16KiB, cache: 16KiB, block: 1KiB, table: 32KiB, log_segment: 16KiB}
 clients:
-  - {name: client, count: 4, node: any, rate: 200, start: 1s, keys: 600, value_size: 50..300, retries: 2, mix: {read: 2, put: 3, set: 1, delete: 1}}
+  - {name: client, count: 4, node: any, rate: 200, in_flight: 1, start: 1s, keys: 600, value_size: 50..300, retries: 2, mix: {read: 2, put: 3, set: 1, delete: 1}}
 faults:
   - {at: 3s..5s, kind: bad_sector, nodes: "pick:1", files: table}
   - {at: 5s..6s, kind: bad_sector, nodes: "pick:1"}

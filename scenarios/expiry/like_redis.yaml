@@ -13,6 +13,7 @@ clients:
   - name: alone
     node: any
     rate: 200
+    in_flight: 1
     start: 500ms
     keys: 6
     ttl: 20ms..500ms
@@ -21,6 +22,7 @@ clients:
   - name: speller
     node: any
     rate: 300
+    in_flight: 1
     start: 500ms
     key_prefix: s
     keys: 4
