@@ -19,6 +19,7 @@ static struct run_report failure(enum oracle oracle, const char *format, uint64_
         .result = {.status = RUN_FAILED, .violation.oracle = oracle, .events = events}};
     violation_take_rule(&report.result.violation, format);
     snprintf(report.result.sentence, sizeof report.result.sentence, "write #%d is gone", (int)seed);
+    signature_add(&report.result.signature, &report.result.violation, report.result.sentence);
     return report;
 }
 
