@@ -208,7 +208,8 @@ for my $file (@files) {
     if ($file =~ /\.md$/) {
         check_links($file, $text);
         check_files($file, prose_of($text), 'c|h|sh|pl|yaml|md|cmake|txt');
-        check_code($file, $text);
+        # Release notes also name what has been removed.
+        check_code($file, $text) if $file ne 'docs/releases.md';
         check_length($file, $text) if $file ne 'docs/reference/command_line.md';
     } elsif ($file =~ /\.[ch]$/) {
         check_files($file, comments_of($text), 'c|h');
