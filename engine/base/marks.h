@@ -313,6 +313,13 @@
     X(LISTED_KEY_DIFFERS, "the replicas that have listed their keys differ in one")                \
     X(REPLICA_LISTS, "a replica begins a list, and says which partitions are in sync")             \
     X(PAGE_LISTED, "enough replicas have listed their keys for a page")                            \
+    X(PARTITIONS_COUNTED, "replicas agree on how many keys some partitions have")                  \
+    X(PARTITIONS_LEFT_TO_WALK, "replicas agree on the counts of only some partitions")             \
+    X(CENSUS_MEETS_EXPIRED_KEY, "a replica leaves an expired key out of its counts")               \
+    X(CENSUS_MEETS_WRITE, "an expired key may have changed while a replica counted")               \
+    X(CENSUS_GIVEN_UP, "a replica cannot tell which of its keys have expired")                     \
+    X(DATABASES_COUNTED, "a node has counted each database's keys in a partition")                 \
+    X(DATABASE_COUNT_MEETS_WRITE, "a key comes or goes behind the scan that counts it")            \
     X(LISTING_UNAVAILABLE, "a listing fails, because too few replicas in sync have answered")      \
     X(LISTING_WITHOUT_SLOW_REPLICA, "a listing ends although a replica has not answered")          \
     X(LISTING_IN_MOVE, "a page of keys is listed while partitions move")                           \

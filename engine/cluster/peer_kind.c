@@ -47,7 +47,8 @@ uint64_t peer_kind_frame_max(uint32_t kind) {
 #define IS_SET_BYTES(value) ((value).size != 0)
 
 uint32_t peer_message_version(const struct peer_message *message) {
-    uint32_t version = PEER_PROTOCOL_OLDEST;
+    /* Kinds are numbered in the order in which versions have added them. */
+    uint32_t version = message->kind < PEER_CENSUS ? PEER_PROTOCOL_OLDEST : PROTOCOL_DEFAULTS;
 #define AS_RAISE(tag, type, member, since)                                                         \
     if (IS_SET_##type(message->member) && (since) > version && !peer_tag_is_ignorable(tag))        \
         version = (since);

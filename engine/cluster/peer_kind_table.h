@@ -75,6 +75,8 @@ enum speaker { ASKS = 1, ANSWERS = 2, EITHER = ASKS | ANSWERS };
     X(PLAN_CHECK_REPLY, ANSWERS, "plan check reply", DIGEST | PAYLOAD)                             \
     X(SCRIPT, ASKS, "script", PAYLOAD)                                                             \
     X(SCRIPT_REPLY, ANSWERS, "script reply", STATUS)                                               \
-    X(DROP_ASIDE, ASKS, "drop aside", PAYLOAD)
+    X(DROP_ASIDE, ASKS, "drop aside", PAYLOAD)                                                     \
+    X(CENSUS, ASKS, "census", MAP | PAYLOAD)                                                       \
+    X(CENSUS_REPLY, ANSWERS, "census reply", STATUS | PAYLOAD)
 
 #endif

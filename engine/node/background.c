@@ -99,6 +99,9 @@ static void run_slice(struct node *node, const struct task *task) {
     case TASK_BACKUP:
         module_wake(node, MODULE_ADMIN);
         break;
+    case TASK_DATABASE_COUNTS:
+        database_counts_continue(node);
+        break;
     case TASK_HEALING:
         healing_continue(node);
         break;

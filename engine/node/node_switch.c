@@ -81,6 +81,9 @@ static void wake(struct node *node, uint64_t number) {
     case NUMBER_RECOUNT:
         healing_wake(node);
         break;
+    case NUMBER_DATABASE_COUNTS:
+        database_counts_look(node);
+        break;
     case NUMBER_SET_ASIDE:
         break;
     case NUMBER_SCRUB:

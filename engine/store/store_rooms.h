@@ -16,7 +16,7 @@
 #ifndef DUNLIN_STORE_STORE_ROOMS_H
 #define DUNLIN_STORE_STORE_ROOMS_H
 
-#include "engine/store/store.h"
+#include "engine/store/store_subtotals.h"
 #include "engine/store/table/tables.h"
 
 struct store {
@@ -31,6 +31,8 @@ struct store {
     bool step_wanted; /* by any room, although no event will bring one; each step begins without */
     bool merges_in_jobs; /* store_threads.h */
     uint64_t bytes_in_jobs;
+    store_kind_of_key *kind_of;
+    bool keeps_subtotals; /* `kind_of` is in force */
 
     struct cache *cache;
     struct memtables *memtables;

@@ -4,9 +4,9 @@
 # acknowledgements: n1 took delete #1 of p:16 for safe on its disk, but it starts without it
 # proof: engine/store/recovery/recovery_log.c
 # - return sequence <= store->live->facts.flushed_sequence || memtables_apply(store->memtables,
-# - &batch, sequence, 0);
+# - &batch, subtotal, sequence, 0);
 # + return sequence <= store->live->facts.flushed_sequence + 1 || memtables_apply(store->memtables,
-# + &batch, sequence, 0);
+# + &batch, subtotal, sequence, 0);
 name: replay_begins_late
 duration: 551ms
 converge_within: 60s

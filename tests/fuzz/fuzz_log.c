@@ -16,6 +16,7 @@ static const struct file_id FILE_READ = {.kind = FILE_LOG, .number = 1};
 
 static bool decode_and_encode(struct reader *reader, struct buffer *again) {
     struct store_batch batch;
+    struct subtotal_change subtotal;
     struct log_removal removal;
     if (log_removal_is_next(reader)) {
         if (!log_removal_decode(reader, &removal))
@@ -23,9 +24,9 @@ static bool decode_and_encode(struct reader *reader, struct buffer *again) {
         log_removal_encode(&removal, again);
         return true;
     }
-    if (!log_batch_decode(reader, &batch))
+    if (!log_batch_decode(reader, &batch, &subtotal))
         return false;
-    log_batch_encode(&batch, again);
+    log_batch_encode(&batch, subtotal, again);
     return true;
 }
 

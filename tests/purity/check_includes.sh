@@ -39,6 +39,7 @@ node"
 CONTRACTS="engine/store/store.h engine/store/store_prefetch.h engine/store/store_summary.h"
 CONTRACTS+=" engine/store/store_rows.h engine/store/store_turns.h"
 CONTRACTS+=" engine/store/store_receipts.h engine/store/store_unreadable.h"
+CONTRACTS+=" engine/store/store_subtotals.h"
 CONTRACTS+=" engine/node/node.h"
 # Likewise, a folder within a room may include these headers of the room, and call nothing of them.
 declare -A SHARED_WITH=(

@@ -31,7 +31,7 @@ static void a_log_has_the_bytes_of_its_version(void **state) {
         .tally = {.tally = 300, .digest = 0xd1d2, .count = -1}};
     struct buffer frame = {0};
     record_begin(&frame);
-    log_batch_encode(&batch, &frame);
+    log_batch_encode(&batch, (struct subtotal_change){0}, &frame);
     assert_golden("log", (struct file_id){.kind = FILE_LOG, .number = 3}, RECORD_BATCHES, &frame);
 }
 

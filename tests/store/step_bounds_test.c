@@ -229,7 +229,7 @@ static uint64_t waiting_at_the_end(uint32_t sync_takes) {
             finish_log(&log, sync_ticket);
             sync_ticket = waited = 0;
         }
-        (void)log_writer_append(&log, &batch);
+        (void)log_writer_append(&log, &batch, (struct subtotal_change){0});
         effects_clear(&effects);
         log_writer_pump(&log, now, &next_file, &effects);
         perform_for_log(&log, &sync_ticket);

@@ -39,6 +39,7 @@ enum operation_kind {
     OPERATION_BACKUP_SCRUB,  /* of the table named in `key` */
     OPERATION_SPREAD_SCRIPT, /* in `value`, to all members */
     OPERATION_FLUSH,         /* listing/key_flush.h */
+    OPERATION_COUNT,         /* the cluster's keys in `partitions`: key_page.h */
     OPERATION_KINDS,
 };
 
@@ -51,6 +52,8 @@ enum {
 struct operation_asker {
     struct bytes user, client;
 };
+
+struct partition_set;
 
 struct operation {
     enum operation_kind kind;
@@ -65,6 +68,7 @@ struct operation {
     uint8_t r, w, dw, pr, pw;             /* or QUORUM_DEFAULT */
     uint64_t room;                        /* of a read or update: bytes that the object may have */
     uint64_t cursor;                      /* of a scan; 0 begins. Of a checkpoint: its number */
+    const struct partition_set *partitions; /* of a count */
     uint32_t count;                       /* of a scan: about how many keys */
     uint8_t hidden_types; /* of a scan: a bit for each enum value_type that is left out */
     uint32_t keyspaces;   /* of a listing: a bit for each that is wanted */
@@ -94,6 +98,7 @@ struct operation_time {
     bool is_answered; /* else none came in time */
 };
 
+struct key_counts;
 struct key_page;
 
 struct operation_result {
@@ -113,6 +118,7 @@ struct operation_result {
     const struct bytes *keys;  /* of a scan */
     uint32_t key_count;
     const struct key_page *page;        /* of a listing */
+    const struct key_counts *counts;    /* of a count */
     const struct operation *again;      /* of OPERATION_LARGE: what to submit when there is room */
     uint64_t bytes;                     /* for so many bytes */
     const struct operation_time *times; /* of a probe */

@@ -11,6 +11,12 @@ struct partition_set {
     uint8_t bits[SLOT_COUNT / 8];
 };
 
+static inline struct partition_set partition_set_of_all(void) {
+    struct partition_set set;
+    memset(set.bits, UINT8_MAX, sizeof set.bits);
+    return set;
+}
+
 static inline void partition_set_add(struct partition_set *set, uint32_t partition) {
     set->bits[partition / 8] |= (uint8_t)(1U << partition % 8);
 }

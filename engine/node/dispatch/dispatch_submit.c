@@ -18,7 +18,7 @@ void node_submit(struct node *node, const struct operation *operation) {
     bool is_local = operation->kind != OPERATION_GET && operation->kind != OPERATION_PUT &&
                     operation->kind != OPERATION_DELETE && operation->kind != OPERATION_UPDATE &&
                     operation->kind != OPERATION_SCAN && operation->kind != OPERATION_LIST &&
-                    operation->kind != OPERATION_FLUSH;
+                    operation->kind != OPERATION_FLUSH && operation->kind != OPERATION_COUNT;
     if (refusal != NULL && !is_local) {
         operation_fail(node, operation, OPERATION_UNAVAILABLE, refusal);
         return;
@@ -44,6 +44,7 @@ void node_submit(struct node *node, const struct operation *operation) {
         key_flush_begin(node, operation);
         return;
     case OPERATION_LIST:
+    case OPERATION_COUNT:
         listing_begin(node, operation);
         return;
     case OPERATION_CHECKPOINT_BEGIN:

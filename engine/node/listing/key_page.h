@@ -10,6 +10,7 @@
 #define DUNLIN_NODE_KEY_PAGE_H
 
 #include "engine/data/object/full_key.h"
+#include "engine/node/core/partition_set.h"
 
 enum paged_state { PAGED_LIVE, PAGED_EXPIRED, PAGED_UNSETTLED };
 
@@ -27,6 +28,13 @@ struct key_page {
     uint32_t next_position;
     struct bytes next_key;
     bool is_last;
+};
+
+/* The result of OPERATION_COUNT. Only a listing can tell what the partitions that are left have. */
+struct key_counts {
+    uint64_t of_database[DATABASES_MAX];
+    uint32_t counted_count, left_count; /* of partitions */
+    struct partition_set left;
 };
 
 #endif

@@ -10,6 +10,8 @@
  * Only replicas with the coordinator's cluster map answer, so all mean the same by a replica and
  * by a class of keys. The page is empty when the coordinator's own map changes meanwhile.
  *
+ * DBSIZE first asks in the same way for counts in place of keys (PEER_CENSUS, census_merge.h).
+ *
  * A request of the kind REQUEST_LISTING is either side of this. After each call it may be gone.
  */
 #ifndef DUNLIN_NODE_LISTING_H
@@ -20,10 +22,10 @@
 #include "engine/node/listing/key_flush.h"
 
 void listing_begin(struct node *node, const struct operation *operation);
-/* PEER_LIST. False when the message is malformed. */
+/* PEER_LIST or PEER_CENSUS. False when the message is malformed. */
 MUST_USE bool listing_for_peer(struct node *node, uint32_t member, struct link_id link,
                                const struct peer_message *message);
-/* PEER_LIST_REPLY. */
+/* The reply to either. */
 void listing_on_reply(struct node *node, uint32_t member, const struct peer_message *message);
 void listing_lost(struct node *node, struct request *request, uint32_t member);
 void listing_wake(struct node *node, struct request *request);

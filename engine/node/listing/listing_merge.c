@@ -146,20 +146,25 @@ static uint8_t answers_needed(const struct node *node, const struct placement *p
     return (uint8_t)(r > meeting_writes ? r : meeting_writes);
 }
 
-/* The first keyspace for which this partition of the range is not covered; else null. */
-static const struct keyspace *find_uncovered(const struct node *node,
-                                             const struct listing_merge *merge, uint32_t index) {
+const struct keyspace *listing_find_uncovered(const struct node *node, uint32_t keyspaces,
+                                              uint16_t partition,
+                                              const uint8_t answers[KEY_CLASSES]) {
     for (uint32_t i = 0; i < node->keyspace_count; i++) {
         const struct keyspace *keyspace = &node->keyspaces[i];
-        if ((merge->keyspaces >> i & 1) == 0)
+        if ((keyspaces >> i & 1) == 0)
             continue;
-        struct placement place =
-            placement_in(node, keyspace, (uint16_t)(first_partition(merge) + index));
-        if (merge->answers[index][keyspace->key_class] < answers_needed(node, &place) ||
+        struct placement place = placement_in(node, keyspace, partition);
+        if (answers[keyspace->key_class] < answers_needed(node, &place) ||
             gate_refusal(node, keyspace, place.partition) != NULL)
             return keyspace;
     }
     return NULL;
+}
+
+static const struct keyspace *find_uncovered(const struct node *node,
+                                             const struct listing_merge *merge, uint32_t index) {
+    return listing_find_uncovered(
+        node, merge->keyspaces, (uint16_t)(first_partition(merge) + index), merge->answers[index]);
 }
 
 static struct paged_key page_key(struct node *node, const struct listing_merge *merge,

@@ -39,6 +39,10 @@ MUST_USE bool listing_merge_take(const struct node *node, struct listing_merge *
 /* The page ends before the first partition that is not covered. False when that is the first. */
 MUST_USE bool listing_merge_page(struct node *node, struct listing_merge *merge,
                                  struct key_page *page);
+/* The first of these keyspaces for which the partition is not covered; else null. */
+const struct keyspace *listing_find_uncovered(const struct node *node, uint32_t keyspaces,
+                                              uint16_t partition,
+                                              const uint8_t answers[KEY_CLASSES]);
 /* Appends why there is no page. */
 void listing_merge_explain(const struct node *node, const struct listing_merge *merge,
                            struct buffer *to);

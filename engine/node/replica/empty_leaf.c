@@ -36,6 +36,13 @@ static bool comes_next(const struct node *node, const struct empty_leaf *leaf, s
            (!leaf->has_last || bytes_compare(full_key_stored(key), leaf->last) > 0);
 }
 
+/* A batch changes the count of one database (database_counts.h). */
+static bool has_same_database(const struct empty_leaf *leaf, struct bytes key) {
+    return leaf->batch.count == 0 ||
+           full_key_split(key).database ==
+               full_key_split_stored(leaf->place.leaf, leaf->last).database;
+}
+
 /* One value. A delete and a deadline need an index entry, and what is older than all that is known
  * here was deleted. */
 static bool is_plain(const struct empty_leaf *leaf, const struct object *object) {
@@ -49,8 +56,8 @@ bool empty_leaf_add(struct node *node, struct empty_leaf *leaf, struct bytes key
     struct store_batch *batch = &leaf->batch;
     struct object decoded;
     if (batch->count == STORE_BATCH_MAX || object.size > OBJECT_BYTES_MAX ||
-        !comes_next(node, leaf, key) || !object_decode(object, &decoded) ||
-        !is_plain(leaf, &decoded))
+        !comes_next(node, leaf, key) || !has_same_database(leaf, key) ||
+        !object_decode(object, &decoded) || !is_plain(leaf, &decoded))
         return false;
     horizon_prepare_fold(node, &decoded);
     batch->entries[batch->count++] =

@@ -55,7 +55,7 @@ bool key_range_take_entry(struct reader *from, struct key_range_entry *entry) {
 
 /* --- the walk --------------------------------------------------------------------------------- */
 
-static uint8_t classes_in_sync(const struct node *node, uint16_t partition) {
+uint8_t key_range_classes_in_sync(const struct node *node, uint16_t partition) {
     uint32_t classes = 0;
     for (uint32_t i = 0; i < node->keyspace_count; i++) {
         const struct keyspace *keyspace = &node->keyspaces[i];
@@ -79,7 +79,8 @@ void key_range_begin(struct node *node, struct key_range_walk *walk,
                           &walk->entry);
     buffer_append(&walk->entry, range->from.key);
     for (uint32_t i = 0; i < key_range_partitions(range); i++)
-        buffer_put_u8(&walk->list, classes_in_sync(node, (uint16_t)(walk->first_partition + i)));
+        buffer_put_u8(&walk->list,
+                      key_range_classes_in_sync(node, (uint16_t)(walk->first_partition + i)));
 }
 
 void key_range_deinit(struct key_range_walk *walk) {
@@ -113,7 +114,7 @@ static void end_at(struct node *node, struct key_range_walk *walk, struct key_pl
     uint32_t last = (walk->to - 1) / MERKLE_LEAVES;
     for (uint32_t partition = walk->first_partition; partition <= last; partition++)
         walk->list.data[partition - walk->first_partition] &=
-            classes_in_sync(node, (uint16_t)partition);
+            key_range_classes_in_sync(node, (uint16_t)partition);
 }
 
 /* True when the list ends before this entry. It ends between two leaves where it can, because a

@@ -71,6 +71,8 @@ void key_range_put_entry(struct buffer *to, const struct key_range_entry *entry)
 /* False at the end, and when the bytes are no entry: then the reader has failed. */
 MUST_USE bool key_range_take_entry(struct reader *from, struct key_range_entry *entry);
 
+/* A bit for each class of keys for which a read would count this replica. */
+uint8_t key_range_classes_in_sync(const struct node *node, uint16_t partition);
 void key_range_begin(struct node *node, struct key_range_walk *walk, const struct key_range *range);
 /* STORE_OK: the list is complete up to `walk->at`, which lies behind the range's beginning. It may
  * end early, so that its size and the time that it takes are bounded. */

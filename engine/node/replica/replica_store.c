@@ -60,6 +60,8 @@ static enum store_status write_batch(struct node *node, const struct store_batch
         module_wake(node, MODULE_CLOCK_LEAD);
         scheduler_count(&node->scheduler, work_of_write(batch));
         recount_note_write(node, batch);
+        if (node->replica->database_counts.is_scanning)
+            database_counts_note_write(node, batch);
         scrub_note_write(&node->replica->scrub, node->store, batch);
         gc_on_write(node, batch);
         narrate_entries(node, batch);

@@ -278,6 +278,12 @@ struct buffer *live_begin_record(struct store *store, const struct manifest_purp
     return payload;
 }
 
+bool live_has_saved_formats(const struct store *store) {
+    const struct live *live = store->live;
+    return !live->formats_changed && manifest_writer_is_idle(&live->manifest) &&
+           !live->manifest.doubtful;
+}
+
 bool live_admits_value_tables(struct store *store) {
     store->live->wants_value_tables = true;
     return store->live->manifest.admits_value_tables;

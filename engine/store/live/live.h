@@ -112,6 +112,8 @@ void live_put_snapshot(const struct store *store, struct buffer *to,
 /* Writes a whole new manifest. The writer is idle. */
 void live_begin_manifest(struct store *store, const struct manifest_purpose *purpose,
                          struct effects *effects);
+/* False also while any other record of the manifest is under way. */
+bool live_has_saved_formats(const struct store *store);
 /* Does so when the present one has become long or takes no more records. Notes new formats. */
 void live_pump_manifest(struct store *store, struct effects *effects);
 

@@ -2,9 +2,11 @@
 
 enum {
     BATCH_COUNT_MASK = 0x1f,
+    BATCH_HAS_SUBTOTAL = 0x20,
     BATCH_HAS_TALLY = 0x80,
+    KIND_IS_SET = 0x80,
     ENTRY_OVERHEAD_MAX = 19,
-    BATCH_FIXED_MAX = 21
+    BATCH_FIXED_MAX = 22
 };
 
 enum { ENTRY_VALUE, ENTRY_REMOVED, ENTRY_EXPIRES };
@@ -34,7 +36,8 @@ static uint8_t *put_entry(uint8_t *to, const struct store_entry *entry) {
     return put_bytes(to, entry->value);
 }
 
-void log_batch_encode(const struct store_batch *batch, struct buffer *to) {
+void log_batch_encode(const struct store_batch *batch, struct subtotal_change subtotal,
+                      struct buffer *to) {
     CHECK(batch->count <= STORE_BATCH_MAX);
     size_t most = BATCH_FIXED_MAX;
     for (uint32_t i = 0; i < batch->count; i++)
@@ -45,6 +48,10 @@ void log_batch_encode(const struct store_batch *batch, struct buffer *to) {
     *at++ = (uint8_t)(batch->count | (batch->has_tally ? BATCH_HAS_TALLY : 0u));
     if (batch->has_tally)
         at = put_tally(at, &batch->tally);
+    if (subtotal.how != SUBTOTAL_UNNAMED) {
+        *begin |= BATCH_HAS_SUBTOTAL;
+        *at++ = (uint8_t)(subtotal.kind | (subtotal.how == SUBTOTAL_IS_SET ? KIND_IS_SET : 0));
+    }
     for (uint32_t i = 0; i < batch->count; i++)
         at = put_entry(at, &batch->entries[i]);
     to->size += (size_t)(at - begin);
@@ -62,18 +69,27 @@ static bool decode_entry(struct reader *from, struct store_entry *entry) {
            (kind != ENTRY_EXPIRES || entry->expires.milliseconds != 0);
 }
 
-bool log_batch_decode(struct reader *from, struct store_batch *batch) {
+bool log_batch_decode(struct reader *from, struct store_batch *batch,
+                      struct subtotal_change *subtotal) {
     uint8_t flags = reader_u8(from);
     batch->count = flags & BATCH_COUNT_MASK;
     batch->has_tally = (flags & BATCH_HAS_TALLY) != 0;
     if (from->failed || batch->count > STORE_BATCH_MAX ||
-        (flags & ~(BATCH_COUNT_MASK | BATCH_HAS_TALLY)) != 0)
+        (flags & ~(BATCH_COUNT_MASK | BATCH_HAS_TALLY | BATCH_HAS_SUBTOTAL)) != 0)
         return false;
     batch->tally = (struct tally_change){0};
     if (batch->has_tally) {
         batch->tally.tally = reader_u32(from);
         batch->tally.digest = reader_u64(from);
         batch->tally.count = (int64_t)reader_u64(from);
+    }
+    *subtotal = (struct subtotal_change){0};
+    if ((flags & BATCH_HAS_SUBTOTAL) != 0) {
+        uint8_t kind = reader_u8(from);
+        subtotal->how = (kind & KIND_IS_SET) != 0 ? SUBTOTAL_IS_SET : SUBTOTAL_FOLLOWS;
+        subtotal->kind = (uint8_t)(kind & ~KIND_IS_SET);
+        if (!batch->has_tally || subtotal->kind >= STORE_SUBTOTALS)
+            return false;
     }
     for (uint32_t i = 0; i < batch->count; i++) {
         if (!decode_entry(from, &batch->entries[i]))

@@ -5,7 +5,7 @@
  *                prefix          varint length (1 to 65535), bytes
  *
  *     if (log_removal_is_next(&reader)) ok = log_removal_decode(&reader, &removal);
- *     else ok = log_batch_decode(&reader, &batch);
+ *     else ok = log_batch_decode(&reader, &batch, &subtotal);
  */
 #ifndef DUNLIN_STORE_LOG_REMOVAL_H
 #define DUNLIN_STORE_LOG_REMOVAL_H

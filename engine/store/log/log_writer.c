@@ -43,9 +43,10 @@ static void begin_append(struct log_writer *log) {
         record_begin(&log->filling);
 }
 
-uint64_t log_writer_append(struct log_writer *log, const struct store_batch *batch) {
+uint64_t log_writer_append(struct log_writer *log, const struct store_batch *batch,
+                           struct subtotal_change subtotal) {
     begin_append(log);
-    log_batch_encode(batch, &log->filling);
+    log_batch_encode(batch, subtotal, &log->filling);
     log->filling_count++;
     return log->next_sequence++;
 }

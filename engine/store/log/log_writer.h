@@ -19,7 +19,7 @@
  * succeed although the disk has nothing. So the log is abandoned: it writes no more and its
  * watermarks stand still, until its owner has made everything durable in another way.
  *
- *     sequence = log_writer_append(&log, &batch);
+ *     sequence = log_writer_append(&log, &batch, subtotal);
  *     log_writer_pump(&log, now, &next_file, effects);      // once a step
  *     switch (log_writer_on_done(&log, wait, status, now)) ...
  *     case LOG_ABANDONED: flush all memtables, then log_writer_restart(&log, last_sequence)
@@ -30,6 +30,7 @@
 #include "engine/store/log/log_receipt.h"
 #include "engine/store/log/log_removal.h"
 #include "engine/store/log/log_supply.h"
+#include "engine/store/store_subtotals.h"
 
 /* A segment that was written in this life. */
 struct log_segment {
@@ -86,7 +87,8 @@ void log_writer_deinit(struct log_writer *log);
 /* Recovery found everything up to `last_sequence`, and synced it. */
 void log_writer_begin(struct log_writer *log, uint64_t last_sequence);
 /* Returns the batch's sequence number. */
-uint64_t log_writer_append(struct log_writer *log, const struct store_batch *batch);
+uint64_t log_writer_append(struct log_writer *log, const struct store_batch *batch,
+                           struct subtotal_change subtotal);
 uint64_t log_writer_append_removal(struct log_writer *log, const struct log_removal *removal);
 /* A request waits until this is durable. */
 static inline void log_writer_want(struct log_writer *log, uint64_t sequence) {

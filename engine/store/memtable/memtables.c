@@ -41,8 +41,8 @@ static struct memtable *open_memtable(struct memtables *memtables) {
 }
 
 bool memtables_apply(struct memtables *memtables, const struct store_batch *batch,
-                     uint64_t sequence, uint64_t logged) {
-    if (batch->has_tally && !tallies_apply(&memtables->tallies, &batch->tally))
+                     struct subtotal_change subtotal, uint64_t sequence, uint64_t logged) {
+    if (batch->has_tally && !tallies_apply(&memtables->tallies, batch, subtotal))
         return false;
     struct memtable *memtable = open_memtable(memtables);
     memtable_put_batch(memtable, batch);

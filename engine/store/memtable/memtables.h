@@ -7,7 +7,7 @@
  * `changes` differs from what it was, there are other memtables; when `writes` does, the open one
  * has other entries. A flushed memtable is freed once its last reader has released it.
  *
- *     bool applied = memtables_apply(memtables, &batch, sequence, logged);
+ *     bool applied = memtables_apply(memtables, &batch, subtotal, sequence, logged);
  *     if (!applied) -> the batch names a tally that does not exist
  *     memtables_freeze(memtables);
  */
@@ -34,7 +34,7 @@ void memtables_destroy(struct memtables *memtables);
 /* `logged`: bytes that it took in the log; 0 in a replay. False when the batch names a tally that
  * does not exist. */
 MUST_USE bool memtables_apply(struct memtables *memtables, const struct store_batch *batch,
-                              uint64_t sequence, uint64_t logged);
+                              struct subtotal_change subtotal, uint64_t sequence, uint64_t logged);
 /* The batch that was just applied has so many bytes, and may have a large value. */
 void memtables_note_large(struct memtables *memtables, uint64_t bytes);
 /* Every key that begins with the prefix is gone, and, unless it is STORE_NO_PAGE, what the page of

@@ -55,16 +55,59 @@ static void add_to_totals(struct tallies *tallies, struct tally_page *page, uint
     tallies->total = (int64_t)((uint64_t)tallies->total + count);
 }
 
-bool tallies_apply(struct tallies *tallies, const struct tally_change *change) {
+static uint64_t sum_of(const int64_t counts[STORE_SUBTOTALS]) {
+    uint64_t sum = 0;
+    for (uint32_t i = 0; i < STORE_SUBTOTALS; i++)
+        sum += (uint64_t)counts[i];
+    return sum;
+}
+
+static void clear_subtotals(struct tally_page *page) {
+    memset(page->subtotals, 0, sizeof page->subtotals);
+    page->lacks_subtotals = page->total != 0;
+}
+
+/* All subtotals of a page are set in a row, and none is negative. So they add up to its count only
+ * with the last, also when a flush or a crash has come between them. */
+static void set_subtotal(struct tally_page *page, uint8_t kind, int64_t count) {
+    if (!page->lacks_subtotals)
+        return;
+    page->subtotals[kind] = count;
+    page->lacks_subtotals = sum_of(page->subtotals) != page->total;
+}
+
+/* A correction may exchange keys of two kinds, and leave the count as it is. */
+static void follow_tally(struct tallies *tallies, struct tally_page *page,
+                         const struct store_batch *batch, struct subtotal_change subtotal) {
+    const struct tally_change *change = &batch->tally;
+    if (change->count == 0 && (batch->count > 0 || change->digest == 0))
+        return;
+    if (subtotal.how == SUBTOTAL_FOLLOWS && !page->lacks_subtotals) {
+        int64_t *count = &page->subtotals[subtotal.kind];
+        *count = (int64_t)((uint64_t)*count + (uint64_t)change->count);
+        return;
+    }
+    clear_subtotals(page);
+    tallies->subtotals_lost += subtotal.how == SUBTOTAL_UNNAMED;
+}
+
+bool tallies_apply(struct tallies *tallies, const struct store_batch *batch,
+                   struct subtotal_change subtotal) {
+    const struct tally_change *change = &batch->tally;
     uint32_t number = change->tally / STORE_TALLIES_PER_PAGE;
     if (number >= tallies->page_count)
         return false;
     struct tally_page *page = page_at(tallies, number);
+    mark_dirty(tallies, number);
+    if (subtotal.how == SUBTOTAL_IS_SET) {
+        set_subtotal(page, subtotal.kind, change->count);
+        return true;
+    }
     uint32_t index = change->tally % STORE_TALLIES_PER_PAGE;
     page->digests[index] ^= change->digest;
     page->counts[index] = (int64_t)((uint64_t)page->counts[index] + (uint64_t)change->count);
     add_to_totals(tallies, page, change->digest, (uint64_t)change->count);
-    mark_dirty(tallies, number);
+    follow_tally(tallies, page, batch, subtotal);
     return true;
 }
 
@@ -77,6 +120,7 @@ bool tallies_reset(struct tallies *tallies, uint32_t number) {
     add_to_totals(tallies, page, page->digest, 0 - page->total);
     memset(page->digests, 0, sizeof page->digests);
     memset(page->counts, 0, sizeof page->counts);
+    clear_subtotals(page);
     mark_dirty(tallies, number);
     return true;
 }
@@ -105,6 +149,27 @@ int64_t tallies_count(const struct tallies *tallies, uint32_t tally) {
     if (tallies->pages == NULL || tallies->pages[number] == NULL)
         return 0;
     return tallies->pages[number]->counts[tally % STORE_TALLIES_PER_PAGE];
+}
+
+const int64_t *tallies_subtotals(const struct tallies *tallies, uint32_t page) {
+    static const int64_t NONE[STORE_SUBTOTALS] = {0};
+    if (tallies_digests(tallies, page) == NULL)
+        return NONE;
+    return tallies->pages[page]->lacks_subtotals ? NULL : tallies->pages[page]->subtotals;
+}
+
+bool tallies_add_up(const struct tallies *tallies, uint32_t page,
+                    const int64_t counts[STORE_SUBTOTALS]) {
+    CHECK(tallies_digests(tallies, page) != NULL);
+    for (uint32_t i = 0; i < STORE_SUBTOTALS; i++) {
+        if (counts[i] < 0)
+            return false;
+    }
+    return sum_of(counts) == tallies->pages[page]->total;
+}
+
+uint64_t tallies_page_digest(const struct tallies *tallies, uint32_t page) {
+    return tallies_digests(tallies, page) == NULL ? 0 : tallies->pages[page]->digest;
 }
 
 static uint64_t zigzag(int64_t value) {
@@ -137,6 +202,19 @@ static void encode_page(const struct tally_page *page, struct buffer *to) {
     to->size += (size_t)(at - bitmap);
 }
 
+static void encode_subtotals(const struct tally_page *page, struct buffer *to) {
+    if (page->lacks_subtotals || page->total == 0)
+        return;
+    uint32_t used = 0;
+    for (uint32_t i = 0; i < STORE_SUBTOTALS; i++)
+        used |= (uint32_t)(page->subtotals[i] != 0) << i;
+    buffer_put_varint(to, used);
+    for (uint32_t i = 0; used >> i != 0; i++) {
+        if (page->subtotals[i] != 0)
+            buffer_put_varint(to, zigzag(page->subtotals[i]));
+    }
+}
+
 void tallies_freeze(struct tallies *tallies, struct memtable *table) {
     struct buffer value = {0};
     for (uint32_t i = 0; i < tallies->dirty_count; i++) {
@@ -146,6 +224,7 @@ void tallies_freeze(struct tallies *tallies, struct memtable *table) {
                                          (uint8_t)(number >> 8),  (uint8_t)number};
         buffer_clear(&value);
         encode_page(tallies->pages[number], &value);
+        encode_subtotals(tallies->pages[number], &value);
         memtable_put(table, bytes_of(key, sizeof key), buffer_bytes(&value), false);
         tallies->pages[number]->dirty = false;
     }
@@ -164,7 +243,10 @@ static bool decode_page(struct bytes value, struct tally_page *page) {
         page->digests[i] = reader_u64(&reader);
         page->counts[i] = unzigzag(reader_varint(&reader));
     }
-    return reader_finished(&reader);
+    uint64_t used = reader.left > 0 ? reader_varint(&reader) : 0;
+    for (uint32_t i = 0; i < STORE_SUBTOTALS; i++)
+        page->subtotals[i] = (used >> i & 1) != 0 ? unzigzag(reader_varint(&reader)) : 0;
+    return used >> STORE_SUBTOTALS == 0 && reader_finished(&reader);
 }
 
 bool tallies_load(struct tallies *tallies, struct bytes key, struct bytes value) {
@@ -179,6 +261,8 @@ bool tallies_load(struct tallies *tallies, struct bytes key, struct bytes value)
         return false;
     for (uint32_t i = 0; i < STORE_TALLIES_PER_PAGE; i++)
         add_to_totals(tallies, page, page->digests[i], (uint64_t)page->counts[i]);
+    if (sum_of(page->subtotals) != page->total)
+        clear_subtotals(page);
     return true;
 }
 
@@ -189,6 +273,7 @@ static void check_page(const struct tally_page *page) {
         digest ^= page->digests[i];
     }
     CHECK(page->total == total && page->digest == digest);
+    CHECK(page->lacks_subtotals || sum_of(page->subtotals) == total);
 }
 
 void tallies_check(const struct tallies *tallies) {

@@ -69,11 +69,12 @@ static bool replay_removal(struct store *store, struct reader *reader, uint64_t 
 
 static bool replay_batch(struct store *store, struct reader *reader, uint64_t sequence) {
     struct store_batch batch;
-    if (!log_batch_decode(reader, &batch))
+    struct subtotal_change subtotal;
+    if (!log_batch_decode(reader, &batch, &subtotal))
         return false;
     /* What the tables hold, tallies and all, would count twice. */
     return sequence <= store->live->facts.flushed_sequence ||
-           memtables_apply(store->memtables, &batch, sequence, 0);
+           memtables_apply(store->memtables, &batch, subtotal, sequence, 0);
 }
 
 /* The log counts up to this offset, and not from there on. */

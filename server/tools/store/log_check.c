@@ -63,8 +63,9 @@ static bool decodes(const struct record *record) {
     struct store_batch batch;
     struct log_removal removal;
     for (uint32_t i = 0; i < record->count; i++) {
-        bool sound = log_removal_is_next(&reader) ? log_removal_decode(&reader, &removal)
-                                                  : log_batch_decode(&reader, &batch);
+        bool sound = log_removal_is_next(&reader)
+                         ? log_removal_decode(&reader, &removal)
+                         : log_batch_decode(&reader, &batch, &(struct subtotal_change){0});
         if (!sound)
             return false;
     }

@@ -142,10 +142,14 @@ static int dump_table(const struct stopped_store *stopped, const struct file_ent
     return code;
 }
 
-static void print_batch(const struct store_batch *batch, const struct store_options *options) {
+static void print_batch(const struct store_batch *batch, struct subtotal_change subtotal,
+                        const struct store_options *options) {
     if (batch->has_tally && !options->json)
         printf("    tally %" PRIu32 " digest %016" PRIx64 " count %+" PRIi64 "\n",
                batch->tally.tally, batch->tally.digest, batch->tally.count);
+    if (subtotal.how != SUBTOTAL_UNNAMED && !options->json)
+        printf("    %s subtotal %u\n", subtotal.how == SUBTOTAL_IS_SET ? "sets only" : "changes",
+               subtotal.kind);
     for (uint32_t i = 0; i < batch->count; i++) {
         if (!options->json)
             fputs("    ", stdout);
@@ -168,14 +172,15 @@ static void print_removal(struct bytes prefix, const struct store_options *optio
 static void print_batches(const struct record *record, const struct store_options *options) {
     struct reader reader = reader_of(record->payload);
     struct store_batch batch;
+    struct subtotal_change subtotal;
     struct log_removal removal;
     for (uint32_t i = 0; i < record->count; i++) {
         if (!options->json)
             printf("  batch %" PRIu64 "\n", record->sequence + i);
         if (log_removal_is_next(&reader) && log_removal_decode(&reader, &removal)) {
             print_removal(removal.prefix, options);
-        } else if (log_batch_decode(&reader, &batch)) {
-            print_batch(&batch, options);
+        } else if (log_batch_decode(&reader, &batch, &subtotal)) {
+            print_batch(&batch, subtotal, options);
         } else {
             fputs("    makes no sense\n", stdout);
             return;

@@ -22,9 +22,9 @@ static void a_batch_comes_out_as_it_went_in(void **state) {
     (void)state;
     struct store_batch batch = example_batch(), again;
     struct buffer bytes = {0};
-    log_batch_encode(&batch, &bytes);
+    log_batch_encode(&batch, (struct subtotal_change){0}, &bytes);
     struct reader reader = reader_of(buffer_bytes(&bytes));
-    assert_true(log_batch_decode(&reader, &again));
+    assert_true(log_batch_decode(&reader, &again, &(struct subtotal_change){0}));
     assert_true(reader_finished(&reader));
     assert_int_equal(again.count, 2);
     assert_true(bytes_equal(again.entries[0].key, batch.entries[0].key));
@@ -39,12 +39,12 @@ static void a_truncated_batch_is_refused(void **state) {
     (void)state;
     struct store_batch batch = example_batch(), again;
     struct buffer bytes = {0};
-    log_batch_encode(&batch, &bytes);
+    log_batch_encode(&batch, (struct subtotal_change){0}, &bytes);
     for (size_t size = 0; size < bytes.size; size++) {
         uint8_t *copy = malloc(size + 1);
         memcpy(copy, bytes.data, size);
         struct reader reader = reader_of(bytes_of(copy, size));
-        assert_false(log_batch_decode(&reader, &again));
+        assert_false(log_batch_decode(&reader, &again, &(struct subtotal_change){0}));
         free(copy);
     }
     buffer_deinit(&bytes);
@@ -60,19 +60,20 @@ static void an_entry_that_expires_is_as_documented_and_decodes_whole_only(void *
                                              .expires = {1764356400000}}}};
     struct store_batch again;
     struct buffer bytes = {0};
-    log_batch_encode(&batch, &bytes);
+    log_batch_encode(&batch, (struct subtotal_change){0}, &bytes);
     assert_int_equal(bytes.size, sizeof EXPECTED);
     assert_memory_equal(bytes.data, EXPECTED, sizeof EXPECTED);
     for (size_t size = 0; size <= bytes.size; size++) {
         struct reader reader = reader_of(bytes_of(bytes.data, size));
-        assert_int_equal(log_batch_decode(&reader, &again), size == bytes.size);
+        assert_int_equal(log_batch_decode(&reader, &again, &(struct subtotal_change){0}),
+                         size == bytes.size);
     }
     assert_int_equal(again.entries[0].expires.milliseconds, 1764356400000);
     assert_true(bytes_equal(again.entries[0].value, batch.entries[0].value));
     /* A time of zero is none. */
     memset(bytes.data + 2, 0, 8);
     struct reader reader = reader_of(buffer_bytes(&bytes));
-    assert_false(log_batch_decode(&reader, &again));
+    assert_false(log_batch_decode(&reader, &again, &(struct subtotal_change){0}));
     buffer_deinit(&bytes);
 }
 
@@ -83,7 +84,7 @@ static void an_entry_that_expires_has_no_tally(void **state) {
                                       0,    0, 0, 0, 2, 1, 0, 0, 0, 0, 0, 0, 0, 1, 'k', 1, 'v'};
     struct store_batch batch;
     struct reader reader = reader_of(bytes_of(REFUSED, sizeof REFUSED));
-    assert_false(log_batch_decode(&reader, &batch));
+    assert_false(log_batch_decode(&reader, &batch, &(struct subtotal_change){0}));
 }
 
 static void a_removal_is_as_documented_and_decodes_whole_only(void **state) {

@@ -272,7 +272,7 @@ static void put_stale_record(struct buffer *to) {
     struct record record = {.kind = RECORD_BATCHES, .count = 1, .sequence = 2, .synced = 1};
     struct buffer frame = {0};
     record_begin(&frame);
-    log_batch_encode(&batch, &frame);
+    log_batch_encode(&batch, (struct subtotal_change){0}, &frame);
     struct bytes stale = record_end(&frame, &record, record_file_identity(FILE_2));
     assert_int_equal(stale.size, sizeof EXPECTED);
     assert_memory_equal(stale.data, EXPECTED, sizeof EXPECTED);
@@ -318,7 +318,7 @@ static void a_segment_is_as_documented(void **state) {
     };
     struct buffer segment = {0}, frame = {0};
     record_begin(&frame);
-    log_batch_encode(&batch, &frame);
+    log_batch_encode(&batch, (struct subtotal_change){0}, &frame);
     struct record record = {.kind = RECORD_BATCHES, .count = 1, .sequence = 1, .synced = 0};
     struct bytes sealed = record_end(&frame, &record, record_file_identity(FILE_3));
     buffer_append(&segment, record_add_file_header(&frame, sealed, FILE_3));

@@ -10,6 +10,8 @@
 
 /* An operation on a key has the index 1 + its offset in `pending`. */
 enum { INDEX_OF_PAGE = 0 };
+/* Replicas mostly differ by writes that are under way, which the next count finds done. */
+enum { COUNT_ROUNDS_MAX = 4 };
 /* A SCAN looks at so many keys of other databases before it answers with too few of its own. */
 enum { SCAN_SKIPPED_MAX = 4096 };
 
@@ -24,6 +26,7 @@ struct key_walk {
     uint32_t first_position, position; /* with `key`: where the next page begins */
     struct buffer key;
     bool has_page, is_at_end;
+    uint32_t counts_left; /* how often the replicas may yet be asked for counts before pages */
 
     struct buffer pending; /* of the page: (r, key) of what is to be read */
     size_t submitted;      /* so many of these bytes */
@@ -199,6 +202,16 @@ static void take_page(struct session *session, struct key_walk *walk, const stru
     pass_other_partitions(session, walk);
 }
 
+static void take_counts(const struct session *session, struct key_walk *walk,
+                        const struct key_counts *counts) {
+    for (uint32_t i = 0; i < DATABASES_MAX; i++)
+        walk->found_counts[i] += databases_have(walk->databases, i) ? counts->of_database[i] : 0;
+    *walk->only = counts->left;
+    walk->counts_left = counts->counted_count > 0 ? walk->counts_left - 1 : 0;
+    walk->has_page = true;
+    pass_other_partitions(session, walk);
+}
+
 /* The operation on the pending key at this offset; moves the offset behind it. */
 static struct operation pending_at(const struct session *session, const struct key_walk *walk,
                                    size_t *offset) {
@@ -218,6 +231,8 @@ static void take_result(struct session *session, struct key_walk *walk, uint32_t
                         const struct operation_result *result) {
     if (result->status != OPERATION_OK) {
         fail(walk, result->status, result->reason);
+    } else if (result->counts != NULL) {
+        take_counts(session, walk, result->counts);
     } else if (index == INDEX_OF_PAGE) {
         take_page(session, walk, result->page);
     } else if (is_shown(session, walk, result)) {
@@ -271,6 +286,10 @@ static bool wants_page(const struct key_walk *walk) {
 static void submit_page(struct session *session, struct key_walk *walk) {
     struct operation page = session_operation(OPERATION_LIST, buffer_bytes(&walk->key));
     page.cursor = walk->position;
+    if (walk->counts_left > 0) {
+        page.kind = OPERATION_COUNT;
+        page.partitions = walk->only;
+    }
     /* A SCAN that has stopped within a leaf needs only the rest of it. */
     page.count = walk->purpose == WALK_SCAN && walk->key.size > 0 ? 0 : walk->count;
     if (walk->purpose == WALK_SCAN && skips_on(walk))
@@ -340,9 +359,12 @@ void key_walk_begin(struct session *session, const struct call *call,
                               .first_position = plan->position,
                               .position = plan->position};
     buffer_append(&walk->pattern, plan->pattern);
-    if (plan->only != NULL) {
+    if (plan->purpose == WALK_COUNT && user_has_every_key(session->user) &&
+        cluster_allows(session->node, PROTOCOL_DEFAULTS))
+        walk->counts_left = COUNT_ROUNDS_MAX;
+    if (plan->only != NULL || walk->counts_left > 0) {
         walk->only = memory_allocate(sizeof *walk->only);
-        *walk->only = *plan->only;
+        *walk->only = plan->only != NULL ? *plan->only : partition_set_of_all();
         pass_other_partitions(session, walk);
         walk->first_position = walk->position;
     }

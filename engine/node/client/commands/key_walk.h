@@ -5,6 +5,8 @@
  *                                       or to learn its type
  *                          DBSIZE       count what these would show
  *
+ * DBSIZE first takes the replicas' own counts, and walks only the partitions that those leave open.
+ *
  * A walk holds one page at a time, and what it will reply. These commands wait for all earlier
  * ones of their connection, so a session has at most one.
  *

@@ -28,6 +28,23 @@ static uint64_t round_deadline(uint64_t deadline, struct timestamp changed) {
     return step == 0 ? deadline : deadline | (UINT64_MAX >> __builtin_clzll(step) >> 1);
 }
 
+/* Rounding has set a run of low bits. */
+uint64_t expiry_earliest_deadline(uint64_t due) {
+    return max_u64(due & (due + 1), due & ~(uint64_t)(STEP_MILLISECONDS_MAX - 1));
+}
+
+uint64_t expiry_latest_due(uint64_t deadline) {
+    return deadline | (STEP_MILLISECONDS_MAX - 1);
+}
+
+uint64_t expiry_first_due(const struct node *node) {
+    return node->replica->expiry.first_due;
+}
+
+uint64_t expiry_late_arrivals(const struct node *node) {
+    return node->replica->expiry.late_arrivals;
+}
+
 /* This is kept out of line, so that the usual object pays nothing for its registers. */
 __attribute__((noinline)) static uint64_t first_due_of(const struct object *object) {
     uint64_t due = 0;
@@ -80,6 +97,7 @@ void expiry_index(struct node *node, const struct placement *place, struct bytes
                   uint64_t due_before, const struct object *object, struct store_batch *batch) {
     struct expiry *expiry = &node->replica->expiry;
     uint64_t due = expiry_due(object);
+    expiry->late_arrivals += due != 0 && !object_exists(object, node->wall);
     /* The walk passes over a key in quarantine, and must come back when a write has freed it. */
     if (due == due_before && (due == 0 || due >= expiry->first_due))
         return;

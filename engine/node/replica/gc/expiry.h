@@ -59,6 +59,7 @@ struct expiry {
 
     struct buffer old_name, new_name; /* keys in the store, for the batch at hand */
     uint64_t removed, shed;
+    uint64_t late_arrivals;
 };
 
 void expiry_init(struct node *node);

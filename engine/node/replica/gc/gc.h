@@ -79,6 +79,13 @@ void gc_index(struct node *node, const struct placement *place, struct bytes key
               struct buffer *entry_key);
 /* The one tombstone index entry that a batch adds or removes, or null. */
 const struct store_entry *gc_tombstone_entry_in(const struct store_batch *batch);
+/* The time of an entry is a deadline, rounded up. These bound each of the two by the other. */
+uint64_t expiry_earliest_deadline(uint64_t due);
+uint64_t expiry_latest_due(uint64_t deadline);
+/* No entry of the index of deadlines is earlier. */
+uint64_t expiry_first_due(const struct node *node);
+/* Counts the objects that had expired already when they were stored. */
+uint64_t expiry_late_arrivals(const struct node *node);
 
 /* --- the watermark */
 

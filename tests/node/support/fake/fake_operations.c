@@ -108,6 +108,7 @@ static void carry_out(struct node *node, const struct operation *operation,
     bool happens = status == OPERATION_OK || status == OPERATION_IN_DOUBT;
     struct buffer before = {0};
     struct key_state state;
+    struct key_counts counts;
     switch (operation->kind) {
     case OPERATION_GET:
     case OPERATION_LOCAL:
@@ -131,6 +132,10 @@ static void carry_out(struct node *node, const struct operation *operation,
         break;
     case OPERATION_LIST:
         result.page = list(node);
+        break;
+    case OPERATION_COUNT: /* It leaves all to a listing. */
+        counts = (struct key_counts){.left = *operation->partitions, .left_count = 1};
+        result.counts = &counts;
         break;
     case OPERATION_SCAN:
         scan(node, operation, &result, object);

@@ -57,6 +57,7 @@ struct audit {
     const struct node *node;
     struct small_stock stock;
     struct tally_change *tallies; /* by number */
+    int64_t (*subtotals)[STORE_SUBTOTALS]; /* by page */
     struct hints_of_member hints[SMALL_CLUSTER_NODES_MAX];
     LIST_OF(struct tombstone) tombstones;
     uint64_t graves_behind;  /* the reaper, which does not look back */
@@ -71,6 +72,8 @@ static void see_object(struct audit *audit, struct bytes key) {
     struct timestamp deleted = reaper_newest_tombstone(&audit->object);
     tally->digest ^= object_digest(&audit->object, key);
     tally->count += object_live_count(&audit->object) > 0;
+    audit->subtotals[tally_of(audit->node, &place) / STORE_TALLIES_PER_PAGE]
+                    [full_key_split(key).database] += object_live_count(&audit->object) > 0;
     audit->stock.keys += object_live_count(&audit->object) > 0;
     if (expiry_due(&audit->object) != 0)
         audit->unindexed ^= hash64_seeded(key, expiry_due(&audit->object));
@@ -130,6 +133,9 @@ static void see_entry(void *context, const struct store_entry *entry) {
 static void compare_trees(const struct audit *audit, uint32_t pages) {
     for (uint32_t page = 0; page < pages; page++) {
         const uint64_t *digests = store_tally_digests(audit->node->store, page);
+        const int64_t *subtotals = store_subtotals(audit->node->store, page);
+        if (subtotals != NULL)
+            assert_memory_equal(subtotals, audit->subtotals[page], sizeof *audit->subtotals);
         for (uint32_t leaf = 0; leaf < STORE_TALLIES_PER_PAGE; leaf++) {
             uint32_t at = page * STORE_TALLIES_PER_PAGE + leaf;
             if ((digests == NULL ? 0 : digests[leaf]) != audit->tallies[at].digest ||
@@ -165,7 +171,8 @@ struct small_stock small_cluster_audit(struct small_cluster *cluster, uint32_t i
     assert_non_null(audit);
     audit->node = node;
     audit->tallies = calloc((size_t)pages * STORE_TALLIES_PER_PAGE, sizeof *audit->tallies);
-    assert_non_null(audit->tallies);
+    audit->subtotals = calloc(pages, sizeof *audit->subtotals);
+    assert_true(audit->tallies != NULL && audit->subtotals != NULL);
     assert_true(small_cluster_scan(cluster, index, see_entry, audit));
     /* The blocks that were read have let the node go on with something. */
     bool has_changed = store_next_sequence(node->store) != sequence;
@@ -177,6 +184,7 @@ struct small_stock small_cluster_audit(struct small_cluster *cluster, uint32_t i
     stock.tombstones = audit->tombstones.count;
     LIST_DEINIT(&audit->tombstones);
     free(audit->tallies);
+    free(audit->subtotals);
     free(audit);
     return stock;
 }
