@@ -291,6 +291,16 @@ clients:
         database: *database
         mix: {one_of: [{scan: 2, keys: 1}, {scan: 2, keys: 1, flush: 1}], weights: [3, 1]}
     weights: [3, 1]
+  # DBSIZE, which follows each KEYS, often enough to meet deadlines, repairs and moves.
+  - one_of:
+      - ~
+      - name: counting
+        node: any
+        rate: {between: 5..30}
+        keys: 1
+        database: *database
+        mix: {keys: 1}
+    weights: [4, 1]
   # Writes to new keys through every node, most of them just after something has changed.
   - one_of:
       - ~

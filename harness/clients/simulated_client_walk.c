@@ -116,6 +116,7 @@ static void go_on(struct client *client, struct bytes cursor, struct effects *ef
 static bool ask_count(struct client *client, struct effects *effects) {
     if (client->action != ACTION_KEYS || client->group->half_closes)
         return false;
+    walk_begin(client->history, &client->walk, client_now(client));
     buffer_clear(&client->command);
     struct bytes word = bytes_of_text("DBSIZE");
     reply_put_command(&client->command, &word, 1);
@@ -127,7 +128,8 @@ static void take_count(struct client *client, struct bytes bytes) {
     struct reply_reader reader = {.bytes = bytes};
     struct reply reply;
     if (reply_next(&reader, &reply) == REPLY_WHOLE)
-        walk_count(client->history, &client->walk, reply.integer, client_now(client));
+        walk_count(client->history, &client->walk, client->setup->nodes[client->node],
+                   reply.integer, client_now(client));
     history_end_read_unseen(client->history, &client->read, client_now(client));
 }
 

@@ -1,5 +1,6 @@
 #include "harness/judge/oracles/oracle_walks.h"
 
+#include "harness/judge/ledger/updates.h"
 #include "harness/judge/oracles/reachable_quorum.h"
 #include "harness/judge/record/key_promises.h"
 #include "harness/judge/truth/obstacles.h"
@@ -31,9 +32,12 @@ void walk_begin(struct history *history, struct walk_record *walk, struct instan
             uint32_t id = record->frontier[i];
             if (history->writes[id].outcome != WRITE_ACKNOWLEDGED)
                 continue;
-            if (history->writes[id].deletes)
+            if (history->writes[id].deletes) {
                 walked->deletion = id;
-            else if (!history_is_covered(history, id, &NOTHING, now))
+                continue;
+            }
+            walked->latest = id;
+            if (!history_is_covered(history, id, &NOTHING, now))
                 walked->value = id;
         }
     }
@@ -44,6 +48,12 @@ void walk_deinit(struct walk_record *walk) {
     walk->keys = NULL;
 }
 
+static bool replaces(struct history *history, uint32_t later, uint32_t id) {
+    return later != 0 && later != id &&
+           (history_supersedes(history, later, id) ||
+            (history->writes[later].blind && history_came_before(history, id, later)));
+}
+
 /* Whether some write may have given the key a value that `deletion` (0: none) has not removed. */
 static bool may_have_value(struct history *history, uint32_t key, uint32_t deletion) {
     if (history->keys[key].last_update != 0)
@@ -51,11 +61,7 @@ static bool may_have_value(struct history *history, uint32_t key, uint32_t delet
     for (uint32_t id = history->keys[key].last_write; id != 0; id = history->writes[id].previous) {
         if (history->writes[id].deletes || history->writes[id].outcome == WRITE_NOT_WRITTEN)
             continue;
-        bool is_deleted =
-            deletion != 0 &&
-            (history_supersedes(history, deletion, id) ||
-             (history->writes[deletion].blind && history_came_before(history, id, deletion)));
-        if (!is_deleted)
+        if (!replaces(history, deletion, id))
             return true;
     }
     return false;
@@ -105,17 +111,43 @@ void walk_end(struct history *history, const struct walk_record *walk, struct in
     }
 }
 
-void walk_count(struct history *history, const struct walk_record *walk, int64_t count,
-                struct instant now) {
+/* Whether this clock is past every deadline of each value that any node has stored under the key,
+ * unless one of the two writes has replaced it. The owner of a linearizable key has its own
+ * clock. */
+static bool has_expired(struct history *history, uint32_t key, uint64_t clock,
+                        const uint32_t replacing[2]) {
+    if (history->updates == NULL || !truth_follows_stores(&history->truth) ||
+        history->keys[key].has_ballots)
+        return false;
+    const struct key_generations *of_key = &history->updates->generations.keys[key];
+    for (uint32_t i = 0; i < of_key->all.count; i++) {
+        uint32_t id = of_key->all.items[i]->write;
+        if (clock <= of_key->all.items[i]->latest_deadline &&
+            (id == 0 ||
+             !(replaces(history, replacing[0], id) || replaces(history, replacing[1], id))))
+            return false;
+    }
+    return of_key->deadlines.count > 0;
+}
+
+void walk_count(struct history *history, const struct walk_record *walk, uint32_t node,
+                int64_t count, struct instant now) {
     uint32_t least = 0, most = 0;
+    uint64_t clock = history->updates == NULL ? 0
+                                              : wall_clocks_range(&history->updates->clocks, node,
+                                                                  walk->begun, now.nanoseconds)
+                                                    .least;
     for (uint32_t key = 0; key < history->key_count; key++) {
         const struct walked_key *walked = &walk->keys[key];
         if (history_key_database(history, key) != walk->database)
             continue;
         least += must_be_met(history, walk, walked->value) &&
                  !history_is_covered(history, walked->value, &NOTHING, now);
-        most += may_have_value(history, key,
-                               must_be_met(history, walk, walked->deletion) ? walked->deletion : 0);
+        const uint32_t replacing[] = {
+            must_be_met(history, walk, walked->deletion) ? walked->deletion : 0,
+            must_be_met(history, walk, walked->latest) ? walked->latest : 0};
+        most += may_have_value(history, key, replacing[0]) &&
+                !has_expired(history, key, clock, replacing);
     }
     if (count < least || count > most)
         history_fail(history, VIOLATION(ORACLE_REGULAR_READS, now),

@@ -3,7 +3,8 @@
  * A walk is a read of every key, and is judged by `regular_reads` and `phantom_values`.
  * Where docs/clients.md says so, it must show each key that certainly existed from its beginning to
  * its end, and none that was certainly deleted all that time. It never shows a key that nobody has
- * written, and KEYS shows none twice. A flush that answers OK has deleted each key that certainly
+ * written, and KEYS shows none twice. DBSIZE counts those that must be shown, and none that was
+ * certainly deleted or expired. A flush that answers OK has deleted each key that certainly
  * existed: the history takes that as an acknowledged DEL, so the other oracles judge it.
  *
  *     walk_begin(history, &walk, now);
@@ -19,6 +20,7 @@ struct walked_key {
     /* Acknowledged before the walk began: a write that nothing can have deleted by then, and the
      * last delete. 0: there is none. */
     uint32_t value, deletion;
+    uint32_t latest; /* the last value that was acknowledged by then, also if it has expired */
     bool is_shown;
 };
 
@@ -36,9 +38,9 @@ void walk_begin(struct history *history, struct walk_record *walk, struct instan
 void walk_show(struct history *history, struct walk_record *walk, struct bytes key,
                struct instant now);
 void walk_end(struct history *history, const struct walk_record *walk, struct instant now);
-/* DBSIZE has answered, at any time after walk_begin(). */
-void walk_count(struct history *history, const struct walk_record *walk, int64_t count,
-                struct instant now);
+/* This node has answered DBSIZE, at any time after walk_begin(). */
+void walk_count(struct history *history, const struct walk_record *walk, uint32_t node,
+                int64_t count, struct instant now);
 /* A SCAN or KEYS through this node has got an error. */
 void walk_fail(struct history *history, const struct walk_record *walk, uint32_t node,
                struct bytes error, struct instant now);

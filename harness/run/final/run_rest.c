@@ -6,6 +6,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/core/key_class.h"
 #include "engine/node/core/members.h"
+#include "engine/store/store_subtotals.h"
 #include "harness/run/cluster/survey.h"
 #include "harness/run/run_internal.h"
 
@@ -118,24 +119,82 @@ static bool has_forgotten_its_removal(const struct run *run, uint32_t node) {
     return !run_has_node(run, node) && truth_was_rolled_back(run->history, node);
 }
 
+/* The store of the first running replica of these keys; null if none runs. */
+static const struct store *first_store(const struct run *run, const struct node *asked,
+                                       uint16_t partition, uint32_t key_class) {
+    struct preference preference = preference_of(asked, partition, key_class);
+    for (uint32_t i = 0; i < preference.owners; i++) {
+        const struct node *node =
+            run->nodes[run_node_of_member(run, asked, preference.list[i])].node;
+        if (node != NULL)
+            return node_store(node);
+    }
+    return NULL;
+}
+
+/* A node counts its keys again only on a sound disk. */
+static bool may_lack_counts(const struct store *store) {
+    struct store_damage damage;
+    return store == NULL || store_condition(store) != STORE_CONDITION_SOUND ||
+           store_next_damage(store, 0, &damage);
+}
+
+/* The counts from which DBSIZE answers are there, and right, whatever the run did to the stores. */
+static bool counts_databases(struct run *run, const struct node *asked,
+                             const int64_t there[DATABASES_MAX]) {
+    int64_t told[DATABASES_MAX] = {0};
+    uint32_t partitions = asked->config.partition_count;
+    for (uint32_t page = 0; page < KEY_CLASSES * partitions; page++) {
+        if (asked->classes[page / partitions].before == 0)
+            continue;
+        const struct store *store =
+            first_store(run, asked, (uint16_t)(page % partitions), page / partitions);
+        if (may_lack_counts(store))
+            return true;
+        const int64_t *counts = store_subtotals(store, page);
+        if (counts == NULL) {
+            run_note_obstacle(run, "the databases of partition %u are not counted",
+                              page % partitions);
+            return false;
+        }
+        for (uint32_t i = 0; i < DATABASES_MAX; i++)
+            told[i] += counts[i];
+    }
+    for (uint32_t i = 0; i < DATABASES_MAX; i++) {
+        if (told[i] == there[i])
+            continue;
+        run_note_obstacle(run, "the nodes count %lld keys in database %u, and there are %lld",
+                          (long long)told[i], i, (long long)there[i]);
+        return false;
+    }
+    return true;
+}
+
 bool run_counts_keys(struct run *run) {
     uint64_t told = 0, there = 0;
+    int64_t of_database[DATABASES_MAX] = {0};
+    const struct node *member = NULL;
     for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
         if (run->nodes[i].node != NULL && !has_forgotten_its_removal(run, i))
             told += node_listed_keys(run->nodes[i].node);
+        if (run->nodes[i].node != NULL && run_has_node(run, i))
+            member = run->nodes[i].node;
     }
     struct key_end end;
     for (uint32_t key = 0; key < run->history->key_count; key++) {
-        there += history_is_untouched(run->history, key);
-        if (!history_was_written(run->history, key))
-            continue;
-        /* Whether a key that cannot be read is counted is not known. */
-        if (!inspector_tell_end(run->inspector, key, &end))
-            return true;
-        there += end.everywhere.count > 0 || end.has_counter;
+        bool exists = history_is_untouched(run->history, key);
+        if (history_was_written(run->history, key)) {
+            /* Whether a key that cannot be read is counted is not known. */
+            if (!inspector_tell_end(run->inspector, key, &end))
+                return true;
+            exists = end.everywhere.count > 0 || end.has_counter;
+        }
+        there += exists;
+        of_database[history_key_database(run->history, key)] += exists;
     }
     if (told == there)
-        return true;
+        return member == NULL || !cluster_allows(member, PROTOCOL_DEFAULTS) ||
+               counts_databases(run, member, of_database);
     run_note_obstacle(run, "the shares of all nodes add up to %llu keys, and there are %llu keys",
                       (unsigned long long)told, (unsigned long long)there);
     return false;

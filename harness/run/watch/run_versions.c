@@ -12,6 +12,7 @@
 #include "engine/data/node_record.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/view.h"
+#include "engine/store/store_rooms.h"
 #include "harness/run/watch/watchers.h"
 
 #include "harness/judge/claims/decisions.h"
@@ -132,6 +133,8 @@ void run_check_versions(struct run *run, const struct watched_step *step) {
         return;
     uint32_t allowed = version > PEER_PROTOCOL_OLDEST ? version : PEER_PROTOCOL_OLDEST;
     check_entries(run, host, &run->mark_log, allowed);
+    if (node_store(node)->keeps_subtotals)
+        fail(run, host, "stores counts of databases", "");
     for (size_t i = 0; i < step->effects->count; i++) {
         if (step->effects->items[i].kind == EFFECT_SEND)
             check_frames(run, host, step->effects->items[i].bytes, allowed);

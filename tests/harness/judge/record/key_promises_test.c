@@ -79,7 +79,7 @@ static void dbsize_lies_between_the_keys_that_must_and_that_may_exist(void **sta
         recorded_write(&recorded, (struct write_request){.copies = 2, .blind = true}, NULL, 0, 10,
                        20, WRITE_IN_DOUBT);
         walk_begin(recorded.history, &walk, at(30));
-        walk_count(recorded.history, &walk, count, at(40));
+        walk_count(recorded.history, &walk, 0, count, at(40));
         assert_int_equal(recorded.history->verdict.failed, count == 0 || count == 3);
         walk_deinit(&walk);
         recorded_end(&recorded);
