@@ -87,10 +87,8 @@ cluster:
       weights: [5, 1, 1, 1, 1, 1, 1]
     - {one_of: [~, {nodes: random, only_coordinates: true}], weights: [9, 1]}
     - {one_of: [~, {nodes: {one_of: [all, random]}, old_program: true}], weights: [4, 1]}
-  databases: 16
   partitions: {one_of: [1, 8, 16, 64, 256], weights: [1, 2, 3, 3, 1]}
   vnodes: {one_of: [~, {between: 1..64}]}
-  scan: {one_of: [~, cluster], weights: [1, 5]}
   placement: {one_of: [~, balanced], weights: [2, 1]}
   request_timeout: {one_of: [{between: 150ms..400ms}, {between: 400ms..2s}]}
   hedge_after: {one_of: [~, 0, {between: 1ms..100ms}]}

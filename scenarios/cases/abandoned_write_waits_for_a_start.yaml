@@ -35,7 +35,6 @@ cluster:
   handoff_interval: 130ms
   anti_entropy_interval: 350ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 1500ms
   store: {sync: interval, sync_interval: 84ms, log_segment: 16KiB, table: 8KiB}
   forms_first: false

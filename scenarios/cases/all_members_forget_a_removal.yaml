@@ -43,7 +43,6 @@ cluster:
   handoff_interval: 1400ms
   anti_entropy_interval: 1700ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 1600ms
   store:
     sync: interval

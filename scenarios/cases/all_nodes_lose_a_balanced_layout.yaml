@@ -21,7 +21,6 @@ cluster:
   handoff_interval: 160ms
   anti_entropy_interval: 150ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 780ms
   store: {sync: always, sync_interval: 610ms, log_segment: 16KiB}
   limits: {requests: 8, repair_rate: 64MiB}

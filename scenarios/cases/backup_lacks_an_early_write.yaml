@@ -21,7 +21,6 @@ cluster:
   handoff_interval: 250ms
   anti_entropy_interval: 1s
   read_repair: false
-  scan: cluster
   ask_all: true
   restart_after_halt: 480ms
   store: {sync: always, sync_interval: 100ms, log_segment: 64KiB}

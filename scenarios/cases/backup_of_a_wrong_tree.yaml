@@ -20,7 +20,6 @@ cluster:
   handoff_interval: 1900ms
   anti_entropy_interval: 2450ms
   read_repair: true
-  scan: cluster
   restart_after_halt: 550ms
   store:
     sync: interval

@@ -30,7 +30,6 @@ cluster:
   handoff_interval: 110ms
   anti_entropy_interval: 590ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 130ms
   store: {sync: always, sync_interval: 59ms, log_segment: 16KiB, cache: 128KiB}
   hedge_after: 71ms

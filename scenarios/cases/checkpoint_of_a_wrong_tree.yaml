@@ -25,7 +25,6 @@ cluster:
   handoff_interval: 380ms
   anti_entropy_interval: 710ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 160ms
   store: {sync: interval, sync_interval: 37ms, log_segment: 16KiB}
 network: {connection_timeout: 1700ms, link: {latency: {low: 300us}}}

@@ -33,7 +33,6 @@ cluster:
   handoff_interval: 130ms
   anti_entropy_interval: 7400ms
   read_repair: false
-  dbsize: cluster
   restart_after_halt: 55ms
   store:
     sync: interval
@@ -46,7 +45,6 @@ cluster:
     compression: none
   node_settings:
     - {nodes: n1, clock: {offset: 2m}}
-  scan: cluster
 network: {connection_timeout: 330ms, link: {latency: {low: 2200us}}}
 disk:
   unsynced: drawn

@@ -34,7 +34,6 @@ cluster:
   handoff_interval: 3200ms
   anti_entropy_interval: 190ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 140ms
   store:
     sync: always

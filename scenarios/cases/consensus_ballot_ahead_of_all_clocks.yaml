@@ -24,7 +24,6 @@ cluster:
   handoff_interval: 2800ms
   anti_entropy_interval: 3100ms
   read_repair: true
-  scan: cluster
   restart_after_halt: 700ms
   store:
     sync: always

@@ -20,7 +20,6 @@ cluster:
   handoff_interval: 130ms
   anti_entropy_interval: 240ms
   read_repair: true
-  dbsize: cluster
   restart_after_halt: 240ms
   store:
     sync: always
@@ -32,7 +31,6 @@ cluster:
     cache: 0
   node_settings:
     - {nodes: n1, weight: 8}
-  scan: cluster
   founders: 4
   step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}

@@ -32,7 +32,6 @@ cluster:
   node_settings:
   - {nodes: all, datacentre: west}
   partitions: 8
-  scan: cluster
   request_timeout: 1265ms
   hedge_after: 0
   gossip_interval: 428ms

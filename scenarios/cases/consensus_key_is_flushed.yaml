@@ -20,7 +20,6 @@ cluster:
   handoff_interval: 76ms
   anti_entropy_interval: 0
   read_repair: false
-  scan: cluster
   restart_after_halt: 730ms
   store:
     sync: always

@@ -24,7 +24,6 @@ cluster:
   handoff_interval: 6600ms
   anti_entropy_interval: 270ms
   read_repair: true
-  scan: cluster
   restart_after_halt: 330ms
   store: {sync: interval, sync_interval: 66ms, log_segment: 64KiB, compaction_rate: 1MiB}
   log_level: detail

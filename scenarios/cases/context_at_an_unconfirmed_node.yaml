@@ -20,7 +20,6 @@ cluster:
   handoff_interval: 240ms
   anti_entropy_interval: 1240ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 420ms
   store: {sync: always, sync_interval: 1980ms, log_segment: 64KiB, memtable: 16KiB, log_spares: 0}
 network: {connection_timeout: 860ms, link: {latency: {low: 300us}}}

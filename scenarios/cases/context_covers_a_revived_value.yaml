@@ -29,8 +29,6 @@ cluster:
   handoff_interval: 1600ms
   anti_entropy_interval: 350ms
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 1300ms
   store:
     sync: never

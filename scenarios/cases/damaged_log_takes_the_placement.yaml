@@ -21,8 +21,6 @@ cluster:
   handoff_interval: 2800ms
   anti_entropy_interval: 170ms
   read_repair: true
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 1500ms
   store:
     sync: interval

@@ -23,8 +23,6 @@ cluster:
   handoff_interval: 670ms
   anti_entropy_interval: 7600ms
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 100ms
   store:
     sync: never

@@ -21,7 +21,6 @@ cluster:
   handoff_interval: 110ms
   anti_entropy_interval: 130ms
   read_repair: true
-  scan: cluster
   restart_after_halt: 98ms
   store:
     sync: interval

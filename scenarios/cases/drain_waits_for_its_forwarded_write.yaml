@@ -18,8 +18,6 @@ cluster:
   handoff_interval: 8s
   anti_entropy_interval: 1s
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   ask_all: true
   restart_after_halt: 780ms
   store: {sync: always, sync_interval: 140ms, log_segment: 64KiB}

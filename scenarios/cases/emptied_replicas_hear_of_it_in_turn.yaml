@@ -21,8 +21,6 @@ cluster:
   handoff_interval: 700ms
   anti_entropy_interval: 670ms
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 140ms
   store: {sync: interval, sync_interval: 130ms, log_segment: 16KiB, table: 8KiB, block: 1KiB}
   limits: {requests: 8}

@@ -30,7 +30,6 @@ cluster:
   handoff_interval: 900ms
   anti_entropy_interval: 3250ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 1050ms
   store:
     sync: never

@@ -34,7 +34,6 @@ cluster:
   node_settings:
     - {nodes: n2, weight: 2}
   limits: {client_output: 33554432}
-  scan: cluster
   step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}
   forms_first: false

@@ -22,8 +22,6 @@ cluster:
   handoff_interval: 2100ms
   anti_entropy_interval: 120ms
   read_repair: true
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 190ms
   store:
     sync: always

@@ -33,7 +33,6 @@ cluster:
   handoff_interval: 1300ms
   anti_entropy_interval: 1s
   read_repair: false
-  scan: cluster
   restart_after_halt: 130ms
   store: {sync: interval, sync_interval: 130ms, log_segment: 16KiB, cache: 16KiB}
   founders: 4

@@ -24,7 +24,6 @@ cluster:
   handoff_interval: 380ms
   anti_entropy_interval: 0
   read_repair: false
-  scan: cluster
   ask_all: true
   restart_after_halt: 700ms
   store: {sync: always, sync_interval: 810ms, log_segment: 16KiB, table: 32KiB}

@@ -41,8 +41,6 @@ cluster:
   handoff_interval: 740ms
   anti_entropy_interval: 1140ms
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 780ms
   store: {sync: interval, sync_interval: 72ms, log_segment: 16KiB, memtable: 8KiB}
   limits: {hints: 4KiB}

@@ -21,8 +21,6 @@ cluster:
   handoff_interval: 3700ms
   anti_entropy_interval: 180ms
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   ask_all: true
   restart_after_halt: 780ms
   store: {sync: always, sync_interval: 440ms, log_segment: 16KiB, table: 8KiB}

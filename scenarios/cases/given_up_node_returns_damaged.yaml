@@ -33,10 +33,8 @@ cluster:
   handoff_interval: 2900ms
   anti_entropy_interval: 380ms
   read_repair: false
-  dbsize: cluster
   restart_after_halt: 1500ms
   store: {sync: always, sync_interval: 150ms, log_segment: 64KiB, memtable: 2KiB}
-  scan: cluster
   work_cost: {entry: 1us, kibibyte: 2300ns}
 network: {connection_timeout: 16s, link: {latency: {low: 300us}}}
 disk:

@@ -20,7 +20,6 @@ cluster:
   handoff_interval: 550ms
   anti_entropy_interval: 3950ms
   read_repair: true
-  dbsize: cluster
   restart_after_halt: 325ms
   store:
     sync: always

@@ -30,7 +30,6 @@ cluster:
   handoff_interval: 0
   anti_entropy_interval: 0
   read_repair: false
-  scan: cluster
   restart_after_halt: 1200ms
   store: {sync: never, sync_interval: 280ms, log_segment: 64KiB, table: 32KiB, cache: 16KiB}
   limits: {slowlog: 64}

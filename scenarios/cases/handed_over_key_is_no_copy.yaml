@@ -36,7 +36,6 @@ cluster:
   handoff_interval: 730ms
   anti_entropy_interval: 150ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 290ms
   store: {sync: always, sync_interval: 44ms, log_segment: 64KiB, table: 8KiB}
 network: {connection_timeout: 490ms}

@@ -24,8 +24,6 @@ cluster:
   handoff_interval: 0
   anti_entropy_interval: 0
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 190ms
   store:
     sync: interval

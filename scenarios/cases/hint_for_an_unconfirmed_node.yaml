@@ -36,8 +36,6 @@ cluster:
   handoff_interval: 90ms
   anti_entropy_interval: 250ms
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 1400ms
   store: {sync: always, sync_interval: 290ms, log_segment: 16KiB, block: 1KiB}
   step_cost: 5us

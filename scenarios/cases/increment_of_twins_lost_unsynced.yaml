@@ -30,7 +30,6 @@ cluster:
   handoff_interval: 760ms
   anti_entropy_interval: 440ms
   read_repair: true
-  scan: cluster
   restart_after_halt: 172ms
   store:
     sync: never

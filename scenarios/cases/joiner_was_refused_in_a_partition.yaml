@@ -21,11 +21,9 @@ cluster:
   handoff_interval: 2300ms
   anti_entropy_interval: 260ms
   read_repair: false
-  dbsize: cluster
   ask_all: true
   restart_after_halt: 650ms
   store: {sync: always, sync_interval: 100ms, log_segment: 16KiB, table: 8KiB}
-  scan: cluster
   founders: 3
 network: {connection_timeout: 1200ms, link: {latency: {low: 10ms}}}
 clients:

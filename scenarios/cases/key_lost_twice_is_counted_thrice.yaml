@@ -21,8 +21,6 @@ cluster:
   handoff_interval: 650ms
   anti_entropy_interval: 3350ms
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 550ms
   store:
     sync: always

@@ -18,7 +18,6 @@ cluster:
   handoff_interval: 1360ms
   anti_entropy_interval: 8400ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 680ms
   store: {sync: interval, sync_interval: 680ms, log_segment: 16KiB}
   node_settings:

@@ -31,7 +31,6 @@ cluster:
   handoff_interval: 1800ms
   anti_entropy_interval: 3300ms
   read_repair: false
-  scan: cluster
   ask_all: true
   restart_after_halt: 180ms
   store: {sync: interval, sync_interval: 1200ms, log_segment: 64KiB}

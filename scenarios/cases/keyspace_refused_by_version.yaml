@@ -29,8 +29,6 @@ cluster:
   handoff_interval: 180ms
   anti_entropy_interval: 540ms
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 160ms
   store:
     sync: always

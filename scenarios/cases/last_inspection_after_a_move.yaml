@@ -33,7 +33,6 @@ cluster:
   handoff_interval: 190ms
   anti_entropy_interval: 0
   read_repair: false
-  dbsize: cluster
   restart_after_halt: 1200ms
   store:
     sync: always

@@ -31,8 +31,6 @@ cluster:
   handoff_interval: 2600ms
   anti_entropy_interval: 15s
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 220ms
   store:
     sync: interval

@@ -26,7 +26,6 @@ cluster:
     - {nodes: all, datacentre: west}
     - {nodes: "random:3", datacentre: east}
   partitions: 8
-  scan: cluster
   placement: balanced
   request_timeout: 361ms
   hedge_after: 15ms

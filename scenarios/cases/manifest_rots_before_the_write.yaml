@@ -43,8 +43,6 @@ cluster:
   handoff_interval: 0
   anti_entropy_interval: 3800ms
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 820ms
   store:
     sync: interval

@@ -32,8 +32,6 @@ cluster:
   handoff_interval: 420ms
   anti_entropy_interval: 440ms
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   ask_all: true
   restart_after_halt: 540ms
   store:

@@ -29,8 +29,6 @@ cluster:
   handoff_interval: 3s
   anti_entropy_interval: 0
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 1200ms
   store:
     sync: interval

@@ -19,7 +19,6 @@ cluster:
   handoff_interval: 310ms
   anti_entropy_interval: 350ms
   read_repair: true
-  dbsize: cluster
   restart_after_halt: 280ms
   store: {sync: interval, sync_interval: 110ms, log_segment: 16KiB, table: 32KiB, block: 512}
   limits: {row_cache: 100, inline_value: 64}

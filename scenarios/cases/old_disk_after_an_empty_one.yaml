@@ -21,8 +21,6 @@ cluster:
   handoff_interval: 2100ms
   anti_entropy_interval: 380ms
   read_repair: true
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 510ms
   store: {sync: always, sync_interval: 800ms, log_segment: 16KiB}
   node_settings: []

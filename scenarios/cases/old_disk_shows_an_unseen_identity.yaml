@@ -25,7 +25,6 @@ cluster:
   handoff_interval: 2200ms
   anti_entropy_interval: 350ms
   read_repair: true
-  scan: cluster
   restart_after_halt: 390ms
   store: {sync: always, sync_interval: 150ms, log_segment: 64KiB, compression: none}
   log_level: detail

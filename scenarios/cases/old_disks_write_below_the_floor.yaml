@@ -22,7 +22,6 @@ cluster:
   handoff_interval: 2400ms
   anti_entropy_interval: 140ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 1100ms
   store:
     sync: always

@@ -24,7 +24,6 @@ cluster:
   handoff_interval: 150ms
   anti_entropy_interval: 140ms
   read_repair: true
-  scan: cluster
   restart_after_halt: 210ms
   store: {sync: always, sync_interval: 97ms, log_segment: 64KiB, memtable: 16KiB, block: 512}
   limits: {hints: 256}

@@ -27,7 +27,6 @@ cluster:
   handoff_interval: 1s
   anti_entropy_interval: 2500ms
   read_repair: true
-  dbsize: cluster
   restart_after_halt: 1200ms
   store:
     sync: interval

@@ -34,7 +34,6 @@ cluster:
   handoff_interval: 2700ms
   anti_entropy_interval: 3800ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 1200ms
   store: {sync: never, sync_interval: 33ms, log_segment: 64KiB, table: 32KiB}
   node_settings:

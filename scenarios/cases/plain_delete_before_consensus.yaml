@@ -34,7 +34,6 @@ cluster:
   handoff_interval: 530ms
   anti_entropy_interval: 260ms
   read_repair: true
-  scan: cluster
   restart_after_halt: 85ms
   store:
     sync: interval

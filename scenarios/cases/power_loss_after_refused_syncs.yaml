@@ -31,7 +31,6 @@ cluster:
   handoff_interval: 3700ms
   anti_entropy_interval: 2s
   read_repair: false
-  scan: cluster
   restart_after_halt: 180ms
   store: {sync: interval, sync_interval: 300ms, log_segment: 64KiB}
 network: {connection_timeout: 3100ms, link: {latency: {low: 930us}}}

@@ -36,8 +36,6 @@ cluster:
   handoff_interval: 100ms
   anti_entropy_interval: 3600ms
   read_repair: true
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 120ms
   store: {sync: never, sync_interval: 260ms, log_segment: 16KiB}
 network: {connection_timeout: 1500ms, link: {latency: {low: 100us, high: 23ms}}}

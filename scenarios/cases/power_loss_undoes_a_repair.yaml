@@ -24,7 +24,6 @@ cluster:
   handoff_interval: 1900ms
   anti_entropy_interval: 220ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 160ms
   store: {sync: interval, sync_interval: 40ms, log_segment: 64KiB, cache: 16KiB}
   step_cost: 5us

@@ -21,7 +21,6 @@ cluster:
   handoff_interval: 330ms
   anti_entropy_interval: 560ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 250ms
   store:
     sync: interval

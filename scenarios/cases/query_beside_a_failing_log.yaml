@@ -31,8 +31,6 @@ cluster:
   handoff_interval: 230ms
   anti_entropy_interval: 200ms
   read_repair: true
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 1300ms
   store: {sync: never, sync_interval: 28ms, log_segment: 16KiB, memtable: 8KiB}
 network: {connection_timeout: 3700ms, link: {latency: {low: 300us}}}

@@ -30,7 +30,6 @@ cluster:
   handoff_interval: 1s
   anti_entropy_interval: 3300ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 450ms
   store: {sync: always, sync_interval: 110ms, log_segment: 64KiB, compression: none}
   limits: {hints: 256, repair_rate: 64MiB}

@@ -33,8 +33,6 @@ cluster:
   handoff_interval: 490ms
   anti_entropy_interval: 310ms
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 350ms
   store:
     sync: interval

@@ -32,7 +32,6 @@ cluster:
   handoff_interval: 150ms
   anti_entropy_interval: 3600ms
   read_repair: true
-  scan: cluster
   restart_after_halt: 1100ms
   store: {sync: interval, sync_interval: 66ms, log_segment: 16KiB, cache: 128KiB}
   work_cost: {entry: 1500ns, kibibyte: 1us}

@@ -32,8 +32,6 @@ cluster:
   handoff_interval: 53ms
   anti_entropy_interval: 1s
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 380ms
   store: {sync: always, sync_interval: 22ms, log_segment: 16KiB, block: 1KiB}
   clock: {offset: 1s, drift_per_million: 500}

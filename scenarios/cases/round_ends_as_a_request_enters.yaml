@@ -21,8 +21,6 @@ cluster:
   handoff_interval: 62ms
   anti_entropy_interval: 1s
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 160ms
   store:
     sync: always

@@ -30,7 +30,6 @@ cluster:
   handoff_interval: 1650ms
   anti_entropy_interval: 600ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 470ms
   store:
     sync: never

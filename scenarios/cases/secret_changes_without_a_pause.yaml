@@ -19,8 +19,6 @@ cluster:
   handoff_interval: 6500ms
   anti_entropy_interval: 190ms
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 160ms
   store: {sync: never, sync_interval: 110ms, log_segment: 64KiB}
   limits: {hints: 256}

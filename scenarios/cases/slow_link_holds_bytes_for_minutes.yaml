@@ -21,7 +21,6 @@ cluster:
   handoff_interval: 260ms
   anti_entropy_interval: 1100ms
   read_repair: true
-  scan: cluster
   restart_after_halt: 270ms
   store: {sync: always, sync_interval: 240ms, log_segment: 64KiB, memtable: 16KiB}
   node_settings:

@@ -17,7 +17,6 @@ cluster:
   handoff_interval: 180ms
   anti_entropy_interval: 110ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 130ms
   store: {sync: always, sync_interval: 170ms, log_segment: 64KiB}
 network: {connection_timeout: 11s, link: {latency: {low: 300us}}}

@@ -20,8 +20,6 @@ cluster:
   handoff_interval: 130ms
   anti_entropy_interval: 190ms
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 1100ms
   store: {sync: always, sync_interval: 28ms, log_segment: 16KiB, memtable: 16KiB, cache: 128KiB}
   node_settings:

@@ -32,8 +32,6 @@ cluster:
   handoff_interval: 3s
   anti_entropy_interval: 1s
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 350ms
   store: {sync: interval, sync_interval: 33ms, log_segment: 16KiB}
   founders: 4

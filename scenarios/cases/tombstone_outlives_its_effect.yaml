@@ -20,7 +20,6 @@ cluster:
   handoff_interval: 490ms
   anti_entropy_interval: 420ms
   read_repair: true
-  scan: cluster
   ask_all: true
   restart_after_halt: 260ms
   store:

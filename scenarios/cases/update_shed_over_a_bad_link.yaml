@@ -32,7 +32,6 @@ cluster:
   - {nodes: "random:2", datacentre: east}
   partitions: 8
   vnodes: 49
-  scan: cluster
   request_timeout: 1243ms
   hedge_after: 30ms
   gossip_interval: 85ms

@@ -18,7 +18,6 @@ cluster:
   handoff_interval: 1100ms
   anti_entropy_interval: 390ms
   read_repair: false
-  dbsize: cluster
   restart_after_halt: 110ms
   store:
     sync: always

@@ -33,7 +33,6 @@ cluster:
   handoff_interval: 350ms
   anti_entropy_interval: 330ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 240ms
   store:
     sync: always

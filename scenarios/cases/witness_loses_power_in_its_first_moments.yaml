@@ -27,8 +27,6 @@ cluster:
   handoff_interval: 1s
   anti_entropy_interval: 290ms
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 1s
   store: {sync: always, sync_interval: 150ms, log_segment: 64KiB, memtable: 8KiB, block: 1KiB}
   limits: {row_cache: 5, hints: 256}

@@ -32,7 +32,6 @@ cluster:
   handoff_interval: 650ms
   anti_entropy_interval: 4900ms
   read_repair: false
-  dbsize: cluster
   restart_after_halt: 230ms
   store:
     sync: never

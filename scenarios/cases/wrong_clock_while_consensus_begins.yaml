@@ -38,7 +38,6 @@ cluster:
   handoff_interval: 2600ms
   anti_entropy_interval: 180ms
   read_repair: true
-  dbsize: cluster
   ask_all: true
   restart_after_halt: 1400ms
   store: {sync: never, sync_interval: 910ms, log_segment: 16KiB}

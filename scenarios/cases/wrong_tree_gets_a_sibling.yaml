@@ -30,7 +30,6 @@ cluster:
   handoff_interval: 220ms
   anti_entropy_interval: 440ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 260ms
   store:
     sync: interval

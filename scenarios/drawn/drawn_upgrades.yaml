@@ -16,7 +16,6 @@ cluster:
       one_of: [{n: 3, r: 2, w: 2}, {n: 2, r: 1, w: 2}, {n: 2, r: 2, w: 1}]
       weights: [3, 1, 1]
     sloppy: {one_of: [false, true], weights: [2, 1]}
-  scan: cluster
   partitions: {one_of: [2, 8, 16]}
   request_timeout: {between: 200ms..600ms}
   gossip_interval: {between: 100ms..300ms}

@@ -16,8 +16,6 @@ cluster:
   handoff_interval: 600ms
   anti_entropy_interval: 1s
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 750ms
   store:
     sync: interval

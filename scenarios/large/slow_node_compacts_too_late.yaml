@@ -32,8 +32,6 @@ cluster:
   handoff_interval: 750ms
   anti_entropy_interval: 1550ms
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 750ms
   store:
     sync: never

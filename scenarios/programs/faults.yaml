@@ -9,9 +9,6 @@ duration: 1h  # at most: a run ends with its program
 cluster:
   nodes: 3
   scripts: true
-  scan: cluster
-  dbsize: cluster
-  databases: 16
   keyspaces: [{name: cas, prefix: "cas:", linearizable: true, atomicity: best_effort}]
 faults:
   # The write is done, and the connection breaks before the reply. It strikes one of the first three

@@ -8,6 +8,4 @@ duration: 1h
 cluster:
   nodes: 3
   scripts: true
-  scan: cluster
-  dbsize: cluster
   keyspaces: [{name: cas, prefix: "cas:", linearizable: true, atomicity: best_effort}]

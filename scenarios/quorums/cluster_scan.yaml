@@ -8,8 +8,6 @@ converge_within: 60s
 cluster:
   nodes: 5
   founders: 4
-  scan: cluster
-  dbsize: cluster
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
   partitions: 16
   read_repair: false

@@ -29,7 +29,7 @@ clients:
 faults:
   - {at: 1s, for: 100ms, kind: upgrade, nodes: n1..n4}
   - {at: 4s, kind: raise_version}
-  - {at: 4200ms, for: 1s, kind: crash, nodes: n1}
+  - {at: 4500ms, for: 1s, kind: crash, nodes: n1}
   - {at: 7s, for: 700ms, kind: pause, nodes: n3}
   - {at: 9s, for: 300ms, kind: disk_wipe, nodes: n4}
   - {at: 12s, kind: join, nodes: n5}

@@ -5,9 +5,6 @@ duration: 5s
 cluster:
   nodes: 4
   partitions: 16
-  databases: 16
-  scan: cluster
-  dbsize: cluster
   keyspace: {sloppy: false}
   keyspaces: [{name: exact, database: 15, linearizable: true}]
 clients:

@@ -7,7 +7,6 @@ converge_within: 60s
 cluster:
   nodes: 5
   partitions: 16
-  databases: 16
   keyspace: {sloppy: false}
   keyspaces: [&single {name: single, database: 1, n: 1, sloppy: false}]
 clients:

@@ -45,7 +45,6 @@ cluster:
   handoff_interval: 360ms
   anti_entropy_interval: 640ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 168ms
   store:
     sync: never

@@ -27,7 +27,6 @@ cluster:
   databases: 16
   partitions: 64
   vnodes: 44
-  scan: cluster
   placement: balanced
   request_timeout: 372ms
   hedge_after: 0

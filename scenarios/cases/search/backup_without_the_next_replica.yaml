@@ -22,8 +22,6 @@ cluster:
   handoff_interval: 6800ms
   anti_entropy_interval: 7s
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 780ms
   store:
     sync: interval

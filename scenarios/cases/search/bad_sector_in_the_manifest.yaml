@@ -35,7 +35,6 @@ cluster:
   handoff_interval: 1100ms
   anti_entropy_interval: 7200ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 420ms
   store:
     sync: interval

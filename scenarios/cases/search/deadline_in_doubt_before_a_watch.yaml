@@ -25,7 +25,6 @@ cluster:
   handoff_interval: 260ms
   anti_entropy_interval: 280ms
   read_repair: false
-  dbsize: cluster
   restart_after_halt: 540ms
   store:
     sync: interval

@@ -30,7 +30,6 @@ cluster:
   handoff_interval: 340ms
   anti_entropy_interval: 110ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 340ms
   store:
     sync: never

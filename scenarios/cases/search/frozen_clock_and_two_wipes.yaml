@@ -42,8 +42,6 @@ cluster:
   handoff_interval: 740ms
   anti_entropy_interval: 1260ms
   read_repair: true
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 200ms
   store:
     sync: interval

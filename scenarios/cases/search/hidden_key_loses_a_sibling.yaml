@@ -26,7 +26,6 @@ cluster:
   handoff_interval: 180ms
   anti_entropy_interval: 110ms
   read_repair: false
-  dbsize: cluster
   restart_after_halt: 160ms
   store:
     sync: always

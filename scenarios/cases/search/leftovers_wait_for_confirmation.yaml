@@ -20,7 +20,6 @@ cluster:
   handoff_interval: 3s
   anti_entropy_interval: 1200ms
   read_repair: true
-  scan: cluster
   restart_after_halt: 320ms
   store:
     sync: interval

@@ -31,7 +31,6 @@ cluster:
   handoff_interval: 270ms
   anti_entropy_interval: 180ms
   read_repair: true
-  scan: cluster
   restart_after_halt: 170ms
   store: {sync: interval, sync_interval: 120ms, log_segment: 16KiB}
   limits: {inline_value: 1024}

@@ -33,7 +33,6 @@ cluster:
   handoff_interval: 11400ms
   anti_entropy_interval: 7800ms
   read_repair: false
-  scan: cluster
   ask_all: true
   restart_after_halt: 600ms
   store: {sync: never, sync_interval: 176ms, log_segment: 64KiB}

@@ -33,7 +33,6 @@ cluster:
   handoff_interval: 1050ms
   anti_entropy_interval: 2s
   read_repair: true
-  dbsize: cluster
   restart_after_halt: 440ms
   store:
     sync: interval

@@ -27,7 +27,6 @@ cluster:
   handoff_interval: 540ms
   anti_entropy_interval: 6s
   read_repair: false
-  dbsize: cluster
   restart_after_halt: 164ms
   store: {sync: always, sync_interval: 260ms, log_segment: 16KiB, table: 8KiB}
   limits: {hints: 256, requests: 32}

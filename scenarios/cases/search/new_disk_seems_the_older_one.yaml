@@ -17,7 +17,6 @@ cluster:
   databases: 16
   partitions: 2
   vnodes: 17
-  scan: cluster
   placement: balanced
   request_timeout: 1274ms
   gossip_interval: 256ms

@@ -31,8 +31,6 @@ cluster:
   handoff_interval: 380ms
   anti_entropy_interval: 1s
   read_repair: true
-  scan: cluster
-  dbsize: cluster
   ask_all: true
   restart_after_halt: 210ms
   store: {sync: interval, sync_interval: 430ms, log_segment: 16KiB}

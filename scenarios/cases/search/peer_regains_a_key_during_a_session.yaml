@@ -31,7 +31,6 @@ cluster:
   handoff_interval: 780ms
   anti_entropy_interval: 1040ms
   read_repair: true
-  dbsize: cluster
   restart_after_halt: 100ms
   store:
     sync: interval

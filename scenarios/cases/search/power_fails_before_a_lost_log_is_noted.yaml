@@ -32,8 +32,6 @@ cluster:
   handoff_interval: 150ms
   anti_entropy_interval: 110ms
   read_repair: false
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 63ms
   store:
     sync: interval

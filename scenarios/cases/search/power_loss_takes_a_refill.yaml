@@ -22,8 +22,6 @@ cluster:
   handoff_interval: 100ms
   anti_entropy_interval: 450ms
   read_repair: true
-  scan: cluster
-  dbsize: cluster
   ask_all: true
   restart_after_halt: 170ms
   store:

@@ -33,7 +33,6 @@ cluster:
   handoff_interval: 340ms
   anti_entropy_interval: 740ms
   read_repair: false
-  dbsize: cluster
   restart_after_halt: 740ms
   store: {sync: always, sync_interval: 56ms, log_segment: 16KiB}
   reconnect_after: 76ms

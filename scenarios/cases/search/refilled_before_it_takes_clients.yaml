@@ -21,7 +21,6 @@ cluster:
   handoff_interval: 640ms
   anti_entropy_interval: 2400ms
   read_repair: true
-  scan: cluster
   restart_after_halt: 590ms
   store:
     sync: never

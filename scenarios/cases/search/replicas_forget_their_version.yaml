@@ -43,7 +43,6 @@ cluster:
   handoff_interval: 610ms
   anti_entropy_interval: 520ms
   read_repair: true
-  scan: cluster
   restart_after_halt: 140ms
   store:
     sync: interval

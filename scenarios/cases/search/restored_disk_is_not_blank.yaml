@@ -26,7 +26,6 @@ cluster:
   handoff_interval: 94ms
   anti_entropy_interval: 13s
   read_repair: false
-  scan: cluster
   restart_after_halt: 1s
   store: {sync: always, sync_interval: 110ms, log_segment: 16KiB, table: 8KiB, block: 512}
   clock_bound: 50ms

@@ -23,7 +23,6 @@ cluster:
   handoff_interval: 1100ms
   anti_entropy_interval: 1850ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 1s
   store:
     sync: always

@@ -36,7 +36,6 @@ cluster:
   handoff_interval: 2800ms
   anti_entropy_interval: 140ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 1400ms
   store:
     sync: interval

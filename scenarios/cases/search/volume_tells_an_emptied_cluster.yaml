@@ -21,7 +21,6 @@ cluster:
   handoff_interval: 1900ms
   anti_entropy_interval: 3s
   read_repair: true
-  dbsize: cluster
   restart_after_halt: 1300ms
   store:
     sync: interval

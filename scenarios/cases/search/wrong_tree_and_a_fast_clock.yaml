@@ -28,8 +28,6 @@ cluster:
   handoff_interval: 1340ms
   anti_entropy_interval: 540ms
   read_repair: true
-  scan: cluster
-  dbsize: cluster
   restart_after_halt: 600ms
   store: {sync: interval, sync_interval: 2s, log_segment: 64KiB}
   node_settings:

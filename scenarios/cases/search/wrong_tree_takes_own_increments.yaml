@@ -29,7 +29,6 @@ cluster:
   handoff_interval: 700ms
   anti_entropy_interval: 270ms
   read_repair: false
-  scan: cluster
   restart_after_halt: 360ms
   store: {sync: always, sync_interval: 360ms, log_segment: 16KiB, memtable: 2KiB, compression: none}
   limits: {row_cache: 5}

@@ -20,7 +20,6 @@ cluster:
   handoff_interval: 250ms
   anti_entropy_interval: 170ms
   read_repair: false
-  dbsize: cluster
   restart_after_halt: 73ms
   store:
     sync: interval
