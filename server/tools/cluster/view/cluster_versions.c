@@ -10,6 +10,25 @@ uint32_t cluster_versions_spoken(const struct node_answer *answer) {
     return (uint32_t)info_number(answer->info, "format_peer_protocol");
 }
 
+/* Below the oldest version, a newer program does not help: its directory needs a migration. */
+static uint32_t reachable_version(const struct node_answer *answer) {
+    uint32_t used = (uint32_t)info_number(answer->info, "cluster_version");
+    return used != 0 && used < PEER_PROTOCOL_OLDEST ? used : cluster_versions_spoken(answer);
+}
+
+bool cluster_versions_is_too_old(const struct node_answer *answer, const char *address,
+                                 char *problem, size_t size) {
+    uint32_t version = reachable_version(answer);
+    if (version == 0 || version >= PEER_PROTOCOL_OLDEST)
+        return false;
+    (void)snprintf(problem, size,
+                   "%s runs at cluster version %u, and this program needs %d. Ask it with the "
+                   "`dunlin` of its own release. To upgrade, raise the version with release 0.9, "
+                   "or stop all nodes and run `dunlin serve --migrate` on each",
+                   address, version, PEER_PROTOCOL_OLDEST);
+    return true;
+}
+
 uint32_t cluster_versions_in_use(const struct cluster_view *view) {
     uint64_t greatest = 0;
     for (uint32_t i = 0; i < view->node_count; i++) {
@@ -35,9 +54,7 @@ void cluster_versions_judge(struct cluster_view *view) {
     uint32_t needed = max_u32(cluster_versions_in_use(view), PEER_PROTOCOL_OLDEST);
     for (uint32_t i = 0; i < view->node_count; i++) {
         struct node_view *node = &view->nodes[i];
-        uint32_t spoken = cluster_versions_spoken(&view->answers[i]);
-        uint32_t used = (uint32_t)info_number(view->answers[i].info, "cluster_version");
-        uint32_t own = used != 0 && used < PEER_PROTOCOL_OLDEST ? used : spoken;
+        uint32_t own = reachable_version(&view->answers[i]);
         if (own == 0 || own >= needed) {
             if (node->problem[0] == 0)
                 judge_data(node, view->answers[i].info);

@@ -14,6 +14,10 @@
 void cluster_versions_judge(struct cluster_view *view);
 /* The newest version that a node's program speaks; 0 when the node has not answered. */
 uint32_t cluster_versions_spoken(const struct node_answer *answer);
+/* True, with a sentence that says what to do, if the node runs below the oldest cluster version
+ * that this program speaks. Its view of the cluster cannot be judged then. */
+MUST_USE bool cluster_versions_is_too_old(const struct node_answer *answer, const char *address,
+                                          char *problem, size_t size);
 /* The cluster's version; 0 when no node knows it. */
 uint32_t cluster_versions_in_use(const struct cluster_view *view);
 /* One line with the cluster's version and those of its nodes, if the former is known. */

@@ -19,13 +19,15 @@ enum { LOOKS_MAX = 4, LOOK_AGAIN_MILLISECONDS = 1000 };
 static bool take_lists(struct cluster_view *view, const char *const *seeds, uint32_t seed_count) {
     for (uint32_t i = 0; i < seed_count; i++) {
         ask_nodes(&seeds[i], 1, 0, &view->lists);
-        if (view->lists.kind == NODE_ANSWERED) {
-            view->problem[0] = 0; /* of an earlier seed */
+        snprintf(view->problem, sizeof view->problem, "%s", view->lists.problem.sentence);
+        if (!cluster_versions_is_too_old(&view->lists, seeds[i], view->problem,
+                                         sizeof view->problem) &&
+            view->lists.kind == NODE_ANSWERED) {
+            view->problem[0] = 0;
             view->seed = strdup(seeds[i]);
             CHECK(view->seed != NULL);
             return true;
         }
-        snprintf(view->problem, sizeof view->problem, "%s", view->lists.problem.sentence);
         node_answer_free(&view->lists);
     }
     return false;
