@@ -12,6 +12,15 @@ cluster version, and commit what it leaves:
     cluster/n1..n4  n4 was killed first, so the others keep hints; n1 was stopped, the rest killed
     backups         one backup of that cluster, from before n4 was killed
     keys.json       the values of every key, as that release read them; deadlines; the version
+
+A target with one of the following names gets a killed cluster of four in that state, for
+migration_test.py, and `state.json` with its keys and version:
+
+    tests/releases/make_directories.py path/to/that/dunlin tests/releases/0.8/waiting_move
+
+    chosen_map      a weight and a keyspace were changed. Name stored directories at version 8 last
+    waiting_move    n4 is being removed, and the move waits for n3, which is down
+    reported_loss   n2 and n3 have lost their disks at once, and nobody has accepted that
 """
 import json
 import os
@@ -163,6 +172,50 @@ def make_cluster(cluster: Cluster, target: str) -> dict[str, Any]:
     return {"cluster": values, **facts}
 
 
+def make_chosen_map(cluster: Cluster) -> dict[str, list[str]]:
+    first = cluster.nodes[0]
+    keys = write(first, "early", 30) + write(first, "log:early", 10)
+    cluster.command("cluster", "weight", "n1", "3")
+    cluster.command("cluster", "keyspace", "log", "n=3", "r=2", "w=2")
+    cluster.command("cluster", "commit", "--wait")
+    await_sync(cluster)
+    return read(first, keys + write(first, "late", 10))
+
+
+def make_waiting_move(cluster: Cluster) -> dict[str, list[str]]:
+    first, _, third, _ = cluster.nodes
+    keys = write(first, "early", 60) + write_linearizable_keys(first)
+    third.stop(signal.SIGKILL)
+    until("n3 is missed", lambda: "fail" in first.ask("CLUSTER", "NODES"))
+    cluster.command("cluster", "remove", "n4")
+    cluster.command("cluster", "commit", "--wait", "5s", code=3)
+    keys += write(first, "late", 20)
+    for i in (1, 2, 3, 4):
+        first.ask("DEL", f"early:{i}")
+    return read(first, keys)
+
+
+def make_reported_loss(cluster: Cluster) -> dict[str, list[str]]:
+    """Each key has three replicas, except in the keyspace `log`: some of its keys are lost."""
+    first, *unlucky, _ = cluster.nodes
+    keys = write(first, "early", 30) + write(first, "log:early", 30)
+    until("all replicas have them", lambda: cluster.total("hints_pending") == 0)
+    cluster.stop()
+    for node in unlucky:
+        shutil.rmtree(node.directory)
+    cluster.start()
+    await_sync(cluster)
+    until("both report it", lambda: all(node.figure("partitions_with_losses") for node in unlucky))
+    cluster.stop()
+    cluster.start()
+    await_sync(cluster)
+    return read(first, keys)
+
+
+STATES = {"chosen_map": make_chosen_map, "waiting_move": make_waiting_move,
+          "reported_loss": make_reported_loss}
+
+
 def start_empty(cluster: Cluster, folder: str, earlier: Optional[str]) -> None:
     if earlier is not None:
         shutil.copytree(earlier, folder, dirs_exist_ok=True,
@@ -177,7 +230,29 @@ def start_empty(cluster: Cluster, folder: str, earlier: Optional[str]) -> None:
     until("no key is left", lambda: cluster.total("keys_held") + cluster.total("tombstones") == 0)
 
 
-def main(dunlin: str, target: str, earlier: Optional[str] = None) -> None:
+def keep_directories(folder: str, target: str) -> None:
+    shutil.copytree(folder, target, ignore=shutil.ignore_patterns("*.yaml", "n?.log", "lock"))
+
+
+def keep_facts(facts: dict[str, Any], path: str) -> None:
+    with open(path, "w") as file:
+        json.dump(facts, file, separators=(",", ":"))
+        file.write("\n")
+
+
+def make_state(dunlin: str, target: str, earlier: Optional[str] = None) -> None:
+    settings_version = int(earlier.rpartition("/at")[2]) if earlier else DATABASES_VERSION
+    with tempfile.TemporaryDirectory() as folder:
+        with Cluster(os.path.abspath(dunlin), folder, 4, settings_version, "2s") as cluster:
+            start_empty(cluster, folder, earlier and f"{earlier}/cluster")
+            facts = {"version": cluster.nodes[0].figure("cluster_version"),
+                     "keys": STATES[os.path.basename(target)](cluster),
+                     "losses": cluster.total("partitions_with_losses")}
+        keep_directories(folder, target)
+    keep_facts(facts, f"{target}/state.json")
+
+
+def make_version(dunlin: str, target: str, earlier: Optional[str] = None) -> None:
     values = {}
     version = int(target.rpartition("/at")[2])
     os.makedirs(target)
@@ -186,14 +261,11 @@ def main(dunlin: str, target: str, earlier: Optional[str] = None) -> None:
             with Cluster(os.path.abspath(dunlin), folder, size, version, "2s") as cluster:
                 start_empty(cluster, folder, earlier and f"{earlier}/{name}")
                 values.update(make(cluster, target))
-            shutil.copytree(folder, f"{target}/{name}",
-                            ignore=shutil.ignore_patterns("*.yaml", "n?.log", "lock"))
-    with open(f"{target}/keys.json", "w") as file:
-        json.dump(values, file, separators=(",", ":"))
-        file.write("\n")
+            keep_directories(folder, f"{target}/{name}")
+    keep_facts(values, f"{target}/keys.json")
 
 
 if __name__ == "__main__":
     if len(sys.argv) not in (3, 4):
         sys.exit(__doc__)
-    main(*sys.argv[1:])
+    (make_state if os.path.basename(sys.argv[2]) in STATES else make_version)(*sys.argv[1:])

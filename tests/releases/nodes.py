@@ -1,6 +1,8 @@
 """Clusters as every release can run them, with nodes whose replies are text."""
 import os
+import pathlib
 import signal
+import subprocess
 import sys
 from typing import Any, Callable
 
@@ -11,6 +13,8 @@ from real_nodes import PATIENCE_SECONDS, ReplyError as Refused  # noqa: E402, F4
 TYPES_VERSION = 7  # of a cluster: the first with deadlines and counters
 CONSENSUS_VERSION = 9  # the first with linearizable keys, hashes, sets and value tables
 DATABASES_VERSION = 10  # the first with numbered databases and sorted sets
+LAST_VERSION = 13  # that of the last release: an older directory needs a migration
+NEW_VERSION = 14  # the newest that this program speaks
 OTHER_DATABASE = "in3:"  # keys with this prefix are kept in database 3
 YEAR_3000 = 32503680000000
 # The same text serves every release. Small files keep the stored directories small.
@@ -27,6 +31,7 @@ keyspaces:
   - {name: log, prefix: "log:", n: 2, r: 1, w: 1}
 """
 LINEARIZABLE = '  - {name: cas, prefix: "cas:", n: 3, r: 2, w: 2, linearizable: true}\n'
+MIGRATED = "has migrated its directory"
 
 
 def until(what: str, condition: Callable[[], Any]) -> None:
@@ -48,6 +53,16 @@ class Node:
         self.cluster.configure(self.name, settings)
         self.cluster.serve(self.name, *options, program=dunlin)
 
+    def serve_once(self, dunlin: str, settings: str, *options: str) -> int:
+        """For a start that is refused, and for options that only mark the directory."""
+        self.launch(dunlin, settings, *options)
+        return self.wait()
+
+    def files(self) -> dict[str, bytes]:
+        """Without the empty `lock`, which any reader of a directory makes."""
+        return {str(path): path.read_bytes() for path in pathlib.Path(self.directory).rglob("*")
+                if path.is_file() and path.name != "lock"}
+
     def wait(self) -> int:
         return self.cluster.exit_code(self.name)
 
@@ -61,8 +76,8 @@ class Node:
     def connection(self) -> real_nodes.Client:
         """Texts stand for bytes, one for each character."""
         if self.client is None or self.client.socket.fileno() < 0:
-            self.client = real_nodes.Client(self.ports[0], encoding="latin-1",
-                                            decode_responses=True)
+            self.client = real_nodes.Client(self.ports[0], login=self.cluster.login,
+                                            encoding="latin-1", decode_responses=True)
         return self.client
 
     def ask(self, *words: real_nodes.Word) -> Any:
@@ -109,6 +124,26 @@ class Cluster(real_nodes.Cluster):
             node.launch(self.program, self.settings)
         for node in nodes or self.nodes:
             until(f"{node.name} answers", lambda: node.ask("PING") == "PONG")
+
+    def request_migration(self, *nodes: Node) -> None:
+        for node in nodes or self.nodes:
+            assert node.serve_once(self.program, self.settings, "--migrate") == 0, node.notes()
+
+    def tool(self, *words: str, code: int | None = 0, program: str = "") -> str:
+        """Returns all that it has printed."""
+        done = subprocess.run([program or self.program, *words], capture_output=True, text=True,
+                              timeout=PATIENCE_SECONDS)
+        assert code in (None, done.returncode), f"{done.returncode}: {done.stdout}{done.stderr}"
+        return done.stdout + done.stderr
+
+    def command(self, *words: str, **options: Any) -> str:
+        """A tool that talks to n1."""
+        login = ("--password", *self.login) if self.login else ()
+        return self.tool(*words, "--address", self.address, *login, **options)
+
+    def await_health(self, program: str = "") -> None:
+        until("the cluster is healthy", lambda: self.command(
+            "cluster", "health", code=None, program=program).startswith("HEALTHY"))
 
     def total(self, figure: str) -> int:
         return sum(node.figure(figure) for node in self.nodes if node.name in self.processes)
