@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """What each release has stored (make_directories.py) opens whole, and then behaves.
+Below the last release's cluster version, it opens only after `dunlin serve --migrate`.
 
     tests/releases/open_directories_test.py build/release/bin/dunlin
 """
@@ -16,8 +17,8 @@ import time
 import unittest
 
 sys.dont_write_bytecode = True
-from nodes import (OTHER_DATABASE, PATIENCE_SECONDS, TYPES_VERSION, YEAR_3000,  # noqa: E402
-                   Cluster, Node, Refused, until)
+from nodes import (LAST_VERSION, MIGRATED, NEW_VERSION, OTHER_DATABASE,  # noqa: E402
+                   PATIENCE_SECONDS, YEAR_3000, Cluster, Node, Refused, until)
 import side_by_side  # noqa: E402
 
 DUNLIN = os.path.abspath(sys.argv.pop(1))
@@ -41,7 +42,7 @@ class Release:
     def make_cluster(self, count, **more):
         self.cluster = self.enterContext(Cluster(DUNLIN, self.folder, count, self.version, **more))
 
-    def open(self, name, count):
+    def copy(self, name, count):
         shutil.copytree(f"{self.stored}/{name}", self.folder, dirs_exist_ok=True)
         # A longer request_timeout would delay the collection of tombstones, which tests wait for.
         self.make_cluster(count, timeouts="5s")
@@ -49,6 +50,11 @@ class Release:
         self.deadlines = {key: at for key, at in self.deadlines.items() if key in self.expected}
         self.assert_sound()
         return self.cluster.nodes
+
+    def open(self, name, count):
+        nodes = self.copy(name, count)
+        self.cluster.request_migration()
+        return nodes
 
     def assert_sound(self):
         for node in self.cluster.nodes:
@@ -95,8 +101,7 @@ class Release:
     def await_calm(self):
         for figure in ("partitions_to_convert", "hints_pending", "partitions_not_held"):
             until(f"{figure} is 0", lambda: self.cluster.total(figure) == 0)
-        health = ("cluster", "health", "--address", self.cluster.nodes[0].clients)
-        until("the cluster is healthy", lambda: run(*health).returncode == 0)
+        self.cluster.await_health()
 
     def await_collection(self):
         until("what has expired is removed",
@@ -140,36 +145,24 @@ class Release:
         self.assertGreaterEqual(set_at, later)
         return {"early:12": set_at, "early:14": later, "early:27": later, "early:29": later}
 
-    def import_two_keys(self, node, code):
+    def import_two_keys(self):
         with open(f"{self.folder}/keys.resp", "w") as file:
             for words in (("SET", "session", "v", "PXAT", str(YEAR_3000)), ("SET", "number", "40")):
                 file.write(f"*{len(words)}\r\n" + "".join(f"${len(w)}\r\n{w}\r\n" for w in words))
-        done = run("import", file.name, "--address", node.clients)
-        self.assertEqual(done.returncode, code, done.stderr)
-        return done.stderr
-
-    def assert_types_are_refused(self, node):
-        with self.assertRaisesRegex(Refused, "^UPGRADE .*`dunlin cluster upgrade`"):
-            node.ask("INCR", "number")
-        left_out = self.import_two_keys(node, code=3)
-        self.assertRegex(left_out, "has an expiry.*`dunlin cluster upgrade`.*: session\n")
-        self.assertEqual(node.ask("MGET", "number", "session"), ["40", None])
+        self.cluster.command("import", file.name)
 
     def check_the_raise(self, nodes):
         self.cluster.start()
         until("the cluster takes writes", lambda: nodes[0].ask("SET", "number", 1))
         self.await_calm()
-        self.assertEqual(nodes[0].figure("cluster_version"), self.version)
-        if self.version < TYPES_VERSION:
-            self.assert_types_are_refused(nodes[0])
+        self.assertEqual(nodes[0].figure("cluster_version"), LAST_VERSION)
+        self.assert_whole(nodes[-1])
         self.count_on(nodes)
-        raised = run("cluster", "upgrade", "--wait", "80s", "--address", nodes[0].clients)
-        self.assertEqual(raised.returncode, 0, raised.stdout + raised.stderr)
-        self.assertEqual(nodes[0].figure("cluster_version"),
-                         nodes[0].figure("cluster_version_supported"))
+        self.cluster.command("cluster", "upgrade", "--wait", "80s")
+        self.assertEqual(nodes[0].figure("cluster_version"), NEW_VERSION)
         self.count_on(nodes)
         self.write_over_old_keys(nodes[0])
-        self.import_two_keys(nodes[0], code=0)
+        self.import_two_keys()
         self.expected["session"] = ["v"]
         deadlines = self.update_old_keys(nodes) | {"session": YEAR_3000} | self.deadlines
         for node in nodes:
@@ -191,9 +184,22 @@ class Release:
     def test_a_cluster_is_raised_and_its_old_keys_expire_and_count(self):
         self.check_the_raise(self.open("cluster", 4))
 
-    def test_a_killed_node_opens_and_is_converted_once(self):
-        [node] = self.open("single", 1)
+    def assert_migration_waits_for_a_request(self, node):
+        files = node.files()
+        for options in (), ("--check",):
+            self.assertEqual(node.serve_once(DUNLIN, self.cluster.settings, *options), 2)
+            self.assertRegex(node.notes(),
+                             f"at cluster version {self.version},.*release 0.9.*--migrate")
+        self.assertEqual(node.files(), files)
+        self.cluster.request_migration()
+        self.assertEqual(node.files(), files | {f"{node.directory}/migrate": b""})
+
+    def test_a_killed_node_opens_and_is_migrated_and_converted_once(self):
+        [node] = self.copy("single", 1)
+        if self.version < LAST_VERSION:
+            self.assert_migration_waits_for_a_request(node)
         self.cluster.start()
+        self.assertEqual(MIGRATED in node.notes(), self.version < LAST_VERSION)
         self.assert_whole(node)
         self.write_over_old_keys(node)
         self.await_calm()
@@ -204,17 +210,18 @@ class Release:
         node.stop(signal.SIGKILL)
         self.cluster.start()
         self.assert_whole(node)
-        self.assertNotIn("converts", node.notes())
+        self.assertNotRegex(node.notes(), f"converts|{MIGRATED}")
         self.stop_and_find_only_live_keys()
 
     def test_a_checkpoint_is_restored(self):
-        [node] = self.open("single", 1)
+        [node] = self.copy("single", 1)
         shutil.rmtree(node.directory)
         [checkpoint] = glob.glob(f"{self.stored}/single/n1/checkpoint-*")
         restore = run("store", "restore", checkpoint, node.directory)
         self.assertEqual(restore.returncode, 0, restore.stderr)
         self.expected = self.keys["checkpoint"]
         self.cluster.start()
+        self.assertEqual(MIGRATED in node.notes(), self.version < LAST_VERSION)
         self.assert_whole(node)
 
     def test_another_name_or_number_of_partitions_is_refused(self):
@@ -222,22 +229,9 @@ class Release:
         for right, wrong, why in (("partitions: 16", "partitions: 32", "fixed when a cluster"),
                                   ("partitions: 16", "partitions: 8", "partitions"),
                                   ("cluster: flock", "cluster: herd", "belongs to node n1")):
-            node.launch(DUNLIN, self.cluster.settings.replace(right, wrong))
-            self.assertEqual(node.wait(), 1)
+            settings = self.cluster.settings.replace(right, wrong)
+            self.assertEqual(node.serve_once(DUNLIN, settings), 1)
             self.assertIn(why, node.notes())
-        self.cluster.start()
-        self.assert_whole(node)
-
-    def test_more_than_eight_replicas_are_refused_only_below_version_8(self):
-        [node] = self.open("single", 1)
-        self.cluster.start()
-        node.stop()
-        node.launch(DUNLIN, self.cluster.settings + "keyspaces: [{name: default, n: 9}]\n")
-        if self.version >= 8:
-            until("it takes that n", lambda: node.ask("PING") == "PONG")
-            return
-        self.assertEqual(node.wait(), 1)
-        self.assertIn("an n above 8 needs the cluster's version 8", node.notes())
         self.cluster.start()
         self.assert_whole(node)
 
@@ -263,10 +257,9 @@ class Release:
 
         nodes.append(Node(self.cluster, "n5"))
         nodes[4].launch(DUNLIN, self.cluster.common, "--join", nodes[0].clients)
-        cluster = ("--address", nodes[0].clients)
-        until("n5 is planned", lambda: "add n5" in run("cluster", "plan", *cluster).stdout)
-        commit = run("cluster", "commit", "--wait", *cluster)
-        self.assertEqual(commit.returncode, 0, commit.stdout + commit.stderr)
+        until("n5 is planned",
+              lambda: "add n5" in self.cluster.command("cluster", "plan", code=None))
+        self.cluster.command("cluster", "commit", "--wait")
         self.await_calm()
         self.assert_whole(nodes[4])
         self.stop_and_find_only_live_keys()
@@ -298,7 +291,7 @@ class ReleaseWithBackups(Release):
             self.backup_command("restore", "--node", node.name, "--dir", node.directory)
         self.cluster.start()
         self.await_calm()
-        self.assertEqual(nodes[0].figure("cluster_version"), self.version)
+        self.assertEqual(nodes[0].figure("cluster_version"), LAST_VERSION)
         self.assert_whole(nodes[1])
         self.write_over_old_keys(nodes[2])
 
