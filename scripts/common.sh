@@ -2,7 +2,7 @@
 # What the scripts share. They source it from the root of the checkout.
 
 # shellcheck disable=SC2034 # for the scripts that source this file
-PREVIOUS_RELEASE=705d6237
+PREVIOUS_RELEASE=bf4516ea
 EXIT_CUT_SHORT=5
 
 step() { # title

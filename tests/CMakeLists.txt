@@ -274,16 +274,22 @@ add_python_test(releases/restore_backups_test releases/open_directories_test.py 
 add_python_test(releases/open_unraised_directories_test releases/open_directories_test.py ${dunlin}
                 -k Unraised_)
 set_tests_properties(releases/open_unraised_directories_test PROPERTIES LABELS deep)
+add_python_test(releases/migration_test releases/migration_test.py ${dunlin})
+add_library(crash_at MODULE server/preload/crash_at.c)
+target_compile_definitions(crash_at PRIVATE _GNU_SOURCE)
+add_python_test(releases/migration_crash_test releases/migration_crash_test.py ${dunlin}
+                $<TARGET_FILE:crash_at> PowerCut)
+add_python_test(releases/migration_kill_test releases/migration_crash_test.py ${dunlin}
+                $<TARGET_FILE:crash_at> Kill)
+set_tests_properties(releases/migration_kill_test PROPERTIES LABELS deep)
 add_python_test(releases/other_version_test releases/other_version_test.py ${dunlin})
 add_python_test(harness/failure_rules_test releases/failure_rules_test.py)
 
-# From earlier releases, which the test builds from their commits.
-foreach(release 0.3 0.4 0.5 0.6 0.7 0.8)
-    add_python_test(releases/rolling_upgrade_from_${release} releases/rolling_upgrade_test.py
-                    ${dunlin} ${PROJECT_BINARY_DIR}/old_program ${release})
-    set_tests_properties(releases/rolling_upgrade_from_${release}
-                         PROPERTIES LABELS deep SKIP_RETURN_CODE 77)
-endforeach()
+# From the last two releases, which the test builds from their commits.
+add_python_test(releases/rolling_upgrade_test releases/rolling_upgrade_test.py ${dunlin}
+                ${PROJECT_BINARY_DIR}/old_program)
+set_tests_properties(releases/rolling_upgrade_test
+                     PROPERTIES LABELS deep SKIP_RETURN_CODE 77 COST 2000)
 
 # The help of both programs. Its examples need redis-server, and one of them real time.
 add_python_test(server/help_test server/tools/help_test.py ${dunlin} Guidance)

@@ -44,7 +44,7 @@ label_tests(push
     "node/(crowd|interleavings|loss_histories|node_chaos|quorum)_test"
     "server/(backup_members_down|backup_missing_data|blocking_faults|blocking_memory)_test"
     server/mixed_sizes_test
-    server/backup_costs_test
+    server/backup_costs_test "releases/migration(_crash)?_test"
     "store/(groups|light_overwrites)_test" node/large_leaves_test docs/readme
     "harness/(key_figures|saved_failures|schema|workloads)_test"
     "server/(disk_faults|losses)_test"

@@ -1,13 +1,12 @@
 """Builds the program of an earlier release from its commit, once. DUNLIN_OLD_PROGRAM names another
-build."""
+build of the last release."""
 import os
 import platform
 import shutil
 import subprocess
 
 # Of each release, its commit and the newest cluster version that it speaks.
-RELEASES = {"0.3": ("6f56ddd9", 7), "0.4": ("f2743f0b", 8), "0.5": ("0e7f26ff", 9),
-            "0.6": ("556fa607", 10), "0.7": ("f8985401", 11), "0.8": ("705d6237", 12)}
+RELEASES = {"0.8": ("705d6237", 12), "0.9": ("bf4516ea", 13)}
 LAST_RELEASE = list(RELEASES)[-1]
 SOURCE = f"{os.path.dirname(os.path.abspath(__file__))}/../.."
 
@@ -25,7 +24,7 @@ def old_program(release: str, build: str) -> str | None:
     """None, after a line that says why, if this clone or this system cannot build it."""
     commit = RELEASES[release][0]
     folder = f"{build}/{commit}"
-    if os.environ.get("DUNLIN_OLD_PROGRAM"):
+    if release == LAST_RELEASE and os.environ.get("DUNLIN_OLD_PROGRAM"):
         return os.environ["DUNLIN_OLD_PROGRAM"]
     if os.path.exists(f"{folder}/bin/dunlin"):
         return f"{folder}/bin/dunlin"
