@@ -4,7 +4,7 @@
 # - && !map_doubt_bars_drops(node)
 # +
 name: all_members_forget_a_move
-seed_offset: 844394
+seed_offset: 844396
 duration: 3263100us
 converge_within: 408s
 cluster:

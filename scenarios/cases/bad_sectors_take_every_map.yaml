@@ -4,9 +4,9 @@
 # - file->bad_bytes = entry->current->bad_bytes;
 # + file->bad_bytes = 0;
 name: bad_sectors_take_every_map
+seed_offset: 844404
 duration: 10103ms
 converge_within: 408s
-seed_offset: 844398
 cluster:
   nodes: 4
   keyspace: {n: 2, r: 2, w: 2, dw: 0, pr: 0, pw: 0, sloppy: true, strict: false}

@@ -3,7 +3,7 @@
 # - roles.standing.after->linearizable && !has_most
 # + !has_most
 name: consensus_is_turned_off
-seed_offset: 218130
+seed_offset: 218139
 duration: 3786740842ns
 converge_within: 194400ms
 cluster:

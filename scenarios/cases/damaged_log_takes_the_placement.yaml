@@ -4,9 +4,9 @@
 # - was_lost || (has_keys && is_damaged)
 # + false
 name: damaged_log_takes_the_placement
+seed_offset: 786088
 duration: 781ms
 converge_within: 348s
-seed_offset: 785985
 cluster:
   nodes: 3
   keyspace: {n: 1, r: 1, w: 1, dw: 1, pr: 0, pw: 0, sloppy: false, strict: true}

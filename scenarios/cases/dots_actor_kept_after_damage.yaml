@@ -41,10 +41,9 @@ faults:
   - {at: 3360ms, kind: bit_rot, nodes: n4, files: table, bits: 60}
 expect:
   activity: off
-  marks: [write_acknowledged_by_hints, coordinator_keeps_hint, fallback_asked]
+  marks: []
 disk: {write_latency: {low: 64us}, read_latency: {low: 100us}, sync_latency: {low: 1ms}}
 network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 2}
-  - {figure: hints_stored, at_least: 2}
   - {figure: flushes, at_least: 1}

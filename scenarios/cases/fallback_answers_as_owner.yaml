@@ -6,7 +6,7 @@
 # proof: engine/node/coordinator/write_round.c
 # - message.request = request->fallback_number;
 name: fallback_answers_as_owner
-seed_offset: 727322
+seed_offset: 727328
 duration: 3657ms
 converge_within: 201s
 cluster:

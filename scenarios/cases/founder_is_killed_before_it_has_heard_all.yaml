@@ -4,9 +4,9 @@
 # - roles.standing.knows_promises
 # + true
 name: founder_is_killed_before_it_has_heard_all
+seed_offset: 783080
 duration: 1760ms
 converge_within: 1s
-seed_offset: 782946
 cluster:
   nodes: 3
   node_settings:

@@ -4,9 +4,9 @@
 # - next == NULL && !node_set_has(
 # + false && !node_set_has(
 name: handed_over_key_is_no_copy
+seed_offset: 304752
 duration: 9425773488ns
 converge_within: 223800ms
-seed_offset: 304749
 cluster:
   nodes: 5
   node_settings:

@@ -3,6 +3,7 @@
 # n5, and #1 of k945 has been synced on n2 n3 only
 # proof: tests/planted/hint_given_to_the_first_heirs.patch
 name: hint_given_to_the_first_heirs
+seed_offset: 71
 duration: 11937097251ns
 cluster:
   nodes: 5
@@ -38,5 +39,4 @@ reaches:
   - {figure: hints_stored, at_least: 3}
   - {figure: flushes, at_least: 1}
   - {figure: restarts, at_least: 2}
-seed_offset: 67
 # release: 0.4.0+9f0e19ff35fe-dirty

@@ -4,7 +4,7 @@
 # - !(placement_is_heard(&place) &&
 # + !(place.self_is_reader &&
 name: key_moves_as_consensus_ends
-seed_offset: 131785
+seed_offset: 131787
 cluster:
   nodes: 6
   keyspace: {linearizable: true, n: 2}

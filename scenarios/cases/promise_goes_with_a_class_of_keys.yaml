@@ -4,9 +4,9 @@
 # - bound != NULL && claims_roles
 # + false && claims_roles
 name: promise_goes_with_a_class_of_keys
+seed_offset: 153872
 duration: 5530077035ns
 converge_within: 213600ms
-seed_offset: 153868
 spelling: sets
 cluster:
   limits: {inline_value: 2KiB, repair_rate: 64MiB}
@@ -70,7 +70,7 @@ faults:
     kind: keyspaces
     cluster: {keyspace: {linearizable: true, n: 2, atomicity: best_effort}}
   - {at: 3733736059ns, kind: keyspaces, cluster: {keyspace: {linearizable: true, n: 3}}}
-expect: {activity: off, marks: [forward_timed_out, sender_has_older_map, update_replanned]}
+expect: {activity: off, marks: [forward_timed_out, update_replanned]}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

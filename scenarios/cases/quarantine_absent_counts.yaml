@@ -5,6 +5,7 @@
 # began
 # proof: tests/planted/quarantine_absent_counts.patch
 name: quarantine_absent_counts
+seed_offset: 9
 duration: 1038265128ns
 converge_within: 60s
 cluster:
@@ -36,4 +37,3 @@ reaches:
   - {figure: reads, at_least: 1}
   - {figure: hints_stored, at_least: 2}
   - {figure: flushes, at_least: 1}
-seed_offset: 8

@@ -3,9 +3,9 @@
 # proof: harness/judge/claims/decisions_map.c
 # - && version > decisions->version
 name: raise_of_a_new_cluster
+seed_offset: 715239
 duration: 21682096303ns
 converge_within: 378s
-seed_offset: 715224
 cluster:
   nodes: 5
   node_settings:

@@ -3,6 +3,7 @@
 # proof: engine/node/peers/gate.c
 # - && !has_unchecked_map(node)
 name: read_misses_a_write_of_a_rotten_founder
+seed_offset: 3
 duration: 2708ms
 converge_within: 200760ms
 cluster:
@@ -65,4 +66,3 @@ reaches:
   - {figure: reads, at_least: 1}
   - {figure: flushes, at_least: 1}
   - {figure: restarts, at_least: 1}
-seed_offset: 2

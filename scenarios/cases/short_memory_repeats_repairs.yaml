@@ -4,6 +4,7 @@
 # - terms->refusals++;
 # + ;
 name: short_memory_repeats_repairs
+seed_offset: 1
 duration: 20s
 cluster:
   nodes: 2

@@ -5,7 +5,7 @@
 # - removed_on_disk(injector, i)
 # + injector->history->nodes_removed
 name: snapshot_before_a_removal_is_synced
-seed_offset: 924615
+seed_offset: 924645
 duration: 1970ms
 converge_within: 192600ms
 cluster:

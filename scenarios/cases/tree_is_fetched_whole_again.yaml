@@ -4,6 +4,7 @@
 # - id_map_get(&exchange_at(node, member)->brought, tree) != NULL
 # + false
 name: tree_is_fetched_whole_again
+seed_offset: 1
 duration: 6s
 cluster:
   nodes: 2

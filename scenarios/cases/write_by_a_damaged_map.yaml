@@ -3,9 +3,9 @@
 # proof: engine/node/peers/gate.c
 # - && !has_unchecked_map(node)
 name: write_by_a_damaged_map
+seed_offset: 18
 duration: 2169ms
 converge_within: 200760ms
-seed_offset: 15
 cluster:
   nodes: 2
   founders: 1

@@ -3,9 +3,9 @@
 # proof: engine/store/live/live.c
 # - is_bad ||
 name: bad_sector_in_the_manifest
+seed_offset: 676998
 duration: 18374325420ns
 converge_within: 612s
-seed_offset: 676997
 cluster:
   nodes: 4
   node_settings:

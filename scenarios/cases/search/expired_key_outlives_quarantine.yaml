@@ -3,9 +3,9 @@
 # - expiry_revisit_all(node);
 # + expiry_revisit(node, 0);
 name: expired_key_outlives_quarantine
+seed_offset: 717134
 duration: 4243559877ns
 converge_within: 200400ms
-seed_offset: 717124
 spelling: scripts
 cluster:
   nodes: 3

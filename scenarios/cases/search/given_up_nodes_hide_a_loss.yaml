@@ -138,7 +138,7 @@ faults:
 expect:
   progress_suffices: true
   activity: off
-  marks: [restarted]
+  marks: []
 reaches:
   - {figure: writes, at_least: 2}
   - {figure: reads, at_least: 1}

@@ -4,8 +4,8 @@
 # - store_unreadable_count(node->store) > 0
 # + false
 name: leaver_is_needed_for_an_unreadable_hint
+seed_offset: 895567
 duration: 6s
-seed_offset: 895541
 cluster:
   nodes: 4
   founders: 4

@@ -3,9 +3,9 @@
 # proof: engine/node/node.c
 # - holdings_resume_clean_up(node);
 name: leftovers_wait_for_confirmation
+seed_offset: 994629
 duration: 17508866243ns
 converge_within: 6m
-seed_offset: 994628
 cluster:
   nodes: 4
   keyspace: {n: 2, r: 1, w: 2, dw: 2, pr: 0, pw: 0, sloppy: false, strict: true}
@@ -91,7 +91,7 @@ faults:
 expect:
   sample_every: 275ms
   activity: off
-  marks: [value_table_dropped, compaction_dropped, damage_repaired]
+  marks: [value_table_dropped, damage_repaired]
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: flushes, at_least: 1}

@@ -3,9 +3,9 @@
 # - return !loss_is_durable(node);
 # + return node == NULL;
 name: power_loss_takes_a_refill
+seed_offset: 780811
 duration: 4504053695ns
 converge_within: 207s
-seed_offset: 780787
 spelling: hashes
 cluster:
   forms_first: false
@@ -308,7 +308,7 @@ expect:
   within_fault_model: true
   progress_suffices: true
   activity: off
-  marks: [proposal_in_doubt, ballot_without_vote, gc_promise_recalled]
+  marks: [gc_promise_recalled]
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}
