@@ -3,7 +3,7 @@
 # proof: mark partition_drop_failed
 name: dropped_before_its_map_is_saved
 seed_offset: 3
-duration: 9s
+duration: 9100ms
 cluster:
   nodes: 3
   partitions: 1
@@ -15,7 +15,7 @@ cluster:
 disk: {write_latency: 1ms, sync_latency: 2ms..20ms}
 clients: [{count: 4, node: any, keys: 20, rate: 60, value_size: 1100, mix: {set: 1}}]
 faults:
-  - {at: 1500ms, kind: leave, nodes: n1}
-  - {at: 1500ms, for: 100ms, kind: crash, how: kill, nodes: marked,
+  - {at: 1600ms, kind: leave, nodes: n1}
+  - {at: 1600ms, for: 100ms, kind: crash, how: kill, nodes: marked,
      when: {mark: partition_dropped, delay: 2ms}}
 expect: {activity: off, marks: [partition_drop_failed]}

@@ -6,15 +6,15 @@
 # - slot->write.is_durable = former->write.is_durable;
 # + slot->write.is_durable = true;
 name: durable_when_the_map_comes
-duration: 1206900us
+duration: 1266900us
 converge_within: 120s
 cluster: {partitions: 64, nodes: 1, keyspace: {dw: 1}, gossip_interval: 100ms}
 clients:
   - {name: client, count: 1, keys: 1000}
 operations:
-  - {at: 1206800us, client: client1, put: k894}
+  - {at: 1266800us, client: client1, put: k894}
 faults:
-  - {at: 100ms, kind: keyspaces, cluster: {keyspace: {strict: true}}}
+  - {at: 160ms, kind: keyspaces, cluster: {keyspace: {strict: true}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}

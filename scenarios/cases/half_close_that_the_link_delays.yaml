@@ -4,7 +4,7 @@
 # - !half_closes || !request->writes
 # + true
 name: half_close_that_the_link_delays
-seed_offset: 294343
+seed_offset: 294483
 duration: 3s
 cluster:
   nodes: 4
@@ -54,7 +54,7 @@ clients:
     mix: {set: 4, get: 6, remove: 1}
     failover: true
     think_time: {low: 5ms, high: 100ms}
-network: {connection_timeout: 5500ms, link: {latency: {low: 1ms, high: 29500us}}}
+network: {connection_timeout: 5500ms, link: {latency: {low: 1ms, high: 29500us}}, host_bandwidth: 0}
 disk: {sync_latency: {low: 5ms}}
 expect: {activity: off}
 reaches:

@@ -6,7 +6,7 @@
 # + finds_none
 name: hint_stored_while_its_pass_reads
 seed_offset: 19
-duration: 5s
+duration: 6s
 cluster:
   nodes: 4
   keyspace: {n: 3, r: 1, w: 2, sloppy: true}
@@ -21,12 +21,12 @@ cluster:
   limits: {inline_value: 0}
 disk: {read_latency: {low: 5ms, high: 40ms}}
 clients:
-  - {name: a, count: 3, rate: 40, nodes: n1, keys: 1000, distribution: fresh, mix: {set: 1}, stop: 4s}
+  - {name: a, count: 3, rate: 40, nodes: n1, keys: 1000, distribution: fresh, mix: {set: 1}, stop: 5s}
 faults:
-  - {at: 200ms, kind: partition, groups: [n1, n4], for: 3800ms}
-  - {at: 1400ms, kind: bit_rot, nodes: "n2 n3", files: table, bits: 5}
+  - {at: 1200ms, kind: partition, groups: [n1, n4], for: 3800ms}
   - {at: 2400ms, kind: bit_rot, nodes: "n2 n3", files: table, bits: 5}
-  - {at: 900ms, kind: crash, nodes: n1, when: {mark: hint_came_during_empty_pass}}
+  - {at: 3400ms, kind: bit_rot, nodes: "n2 n3", files: table, bits: 5}
+  - {at: 1900ms, kind: crash, nodes: n1, when: {mark: hint_came_during_empty_pass}}
 expect:
   activity: off
   marks: [hint_came_during_empty_pass]

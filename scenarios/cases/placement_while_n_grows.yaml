@@ -2,7 +2,7 @@
 # proof: harness/run/final/run_judge.c
 # - if (!run->map_is_changing)
 name: placement_while_n_grows
-duration: 320ms
+duration: 350ms
 converge_within: 5s
 seed_offset: 279137
 cluster:
@@ -21,9 +21,9 @@ network: {link: {latency: {low: 20ms}}}
 clients:
   - {name: client, count: 1}
 operations:
-  - {at: 310ms, client: client1, set: k12}
+  - {at: 340ms, client: client1, set: k12}
 faults:
-  - {at: 310ms, kind: keyspaces, cluster: {keyspace: {n: 4, r: 3, w: 3}}}
+  - {at: 340ms, kind: keyspaces, cluster: {keyspace: {n: 4, r: 3, w: 3}}}
 expect: {convergence: off, activity: off}
 disk: {write_latency: {low: 50ms}, read_latency: {low: 100us}, sync_latency: {low: 1ms}}
 reaches:

@@ -8,7 +8,7 @@
 # + if (record->count > 1 && i + 1 == record->count) return true; bool replayed =
 # + log_removal_is_next(&reader) ? replay_removal(store, &reader, sequence)
 name: replay_drops_last_batch
-duration: 220ms
+duration: 320ms
 converge_within: 60s
 cluster:
   nodes: 1
@@ -22,10 +22,10 @@ disk:
 clients:
   - {name: client, count: 2}
 operations:
-  - {at: 20ms, client: client2, put: k0}
-  - {at: 100ms, client: client1, put: k0}
+  - {at: 120ms, client: client2, put: k0}
+  - {at: 200ms, client: client1, put: k0}
 faults:
-  - {at: 210ms, kind: crash, nodes: n1, for: 10ms, how: kill}
+  - {at: 310ms, kind: crash, nodes: n1, for: 10ms, how: kill}
 network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}

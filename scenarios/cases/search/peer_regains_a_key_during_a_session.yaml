@@ -45,6 +45,7 @@ cluster:
   scrub_interval: 5s
   node_settings:
     - {nodes: n1, clock: {offset: 500ms}}
+  work_cost: {entry: 0, kibibyte: 0, socket: 0}
 network:
   connection_timeout: 4400ms
   link:
