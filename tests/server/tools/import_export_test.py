@@ -196,7 +196,7 @@ class Redis(ClusterTest):
                            cluster.address, *options, code=code)
 
     def test_strings_are_imported_and_all_else_is_named(self):
-        (port, _), cluster = self.redis(), self.cluster(2)
+        (port, _), cluster = self.redis(), self.cluster(2, "databases: 1\n")
         ask_all(port, SETS + [
             ("HSET", "hash", "f", "v"), ("LPUSH", b"list\n\xff", "v"),
             ("SET", "big", "v" * 2000000),
