@@ -149,6 +149,7 @@ uint64_t key_runner_run(struct key_runner *runner, const struct runner_order *or
                         struct update_run *run, struct buffer *answers) {
     struct key_draft draft = {.run = *run};
     struct buffer answer = {0};
+    runner->stored_bytes = key_state_value(&run->state).size;
     struct answering answering = {.call = {.runner = runner, .draft = &draft, .out = &answer},
                                   .bytes_left = key_runner_reply_bytes_max(runner),
                                   .lacks_consensus = order->lacks_consensus,

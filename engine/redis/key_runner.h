@@ -21,6 +21,7 @@
 #ifndef DUNLIN_REDIS_KEY_RUNNER_H
 #define DUNLIN_REDIS_KEY_RUNNER_H
 
+#include "engine/base/min_max.h"
 #include "engine/base/prng.h"
 #include "engine/data/object/collection.h"
 #include "engine/data/object/update.h"
@@ -54,6 +55,7 @@ struct key_runner {
     struct collection fields;  /* of the command at hand */
     struct buffer made;        /* the value that the last change has left */
     uint64_t steps, steps_max; /* the meter of the update at hand */
+    uint64_t stored_bytes;     /* of the value that this update has found */
     struct call_notes notes;   /* of the call at hand */
     uint64_t scripts_stopped;  /* by a limit, so far */
     uint64_t shown_times[8];   /* microseconds: the last TIME in each recent millisecond */
@@ -104,9 +106,9 @@ static inline bool key_runner_charge(struct key_runner *runner, uint64_t steps) 
 }
 
 /* The most bytes of one reply, and of all answers to an update together. Any hash fits, with its
- * framing. */
+ * framing, also one from before the limit was lowered. */
 static inline uint64_t key_runner_reply_bytes_max(const struct key_runner *runner) {
-    return 2 * runner->terms.value_bytes_max + (256 << 10);
+    return 2 * max_u64(runner->terms.value_bytes_max, runner->stored_bytes) + (256 << 10);
 }
 
 #endif

@@ -19,6 +19,7 @@
 #include "engine/store/store_config.h"
 
 enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE_REPLICAS_MAX };
+enum { NODE_KEY_BYTES_MAX = 32768 };
 
 #define GENERAL_SETTINGS(X)                                                                        \
     X(general, partitions, SETTING_POWER_OF_TWO(16384), partition_count, "1024",                   \
@@ -93,7 +94,8 @@ enum { NODE_NAME_MAX = 63, NODE_KEYSPACES_MAX = 32, NODE_REPLICAS_MAX = KEYSPACE
       "[Growing by itself](../topology.md#growing-by-itself). 0: never")
 
 #define LIMITS_SETTINGS(X)                                                                         \
-    X(limits, key, SETTING_SIZE(1, 32768), key_bytes_max, "4KiB", "size of a key")                 \
+    X(limits, key, SETTING_SIZE(1, NODE_KEY_BYTES_MAX), key_bytes_max, "4KiB",                     \
+      "size of a key that is written")                                                             \
     X(limits, value, SETTING_SIZE(1, 16 << 20), value_bytes_max, "1MiB", "size of a value")        \
     X(limits, inline_value, SETTING_SIZE(0, UINT64_MAX), inline_value_bytes_max, "512",            \
       "size of a stored value that lies beside its key. Larger ones go to [value "                 \

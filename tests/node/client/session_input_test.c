@@ -16,9 +16,9 @@ static const struct fake_options USUAL = {0};
 static void a_key_that_is_too_long_is_refused_and_the_session_goes_on(void **state) {
     (void)state;
     struct transcript client = transcript_open(&(struct fake_options){.key_bytes_max = 4});
-    transcript_says(&client, "*2\r\n$3\r\nGET\r\n$5\r\nabcde\r\nPING\r\n",
+    transcript_says(&client, "*2\r\n$4\r\nINCR\r\n$5\r\nabcde\r\nPING\r\n",
                     "-REFUSED nothing was done: the key has more than 4 bytes\r\n+PONG\r\n");
-    transcript_says(&client, "GET abcde\r\nSET abcd v\r\nGET abcd\r\n",
+    transcript_says(&client, "SET abcde v\r\nSET abcd v\r\nGET abcd\r\n",
                     "-REFUSED nothing was done: the key has more than 4 bytes\r\n"
                     "+OK\r\n$1\r\nv\r\n");
     transcript_says(&client, "MSET a 1 abcde 2\r\n",

@@ -30,8 +30,9 @@ bool command_take_keys(struct session *session, struct call *call, struct buffer
     size_t step = call->command->key_step;
     uint32_t count = command_key_count(call);
     uint8_t database = command_database(session);
+    uint64_t most = command_key_bytes_max(call->command, session->config->key_bytes_max);
     for (uint32_t i = 0; i < count; i++) {
-        if (names[i * step].size > session->config->key_bytes_max)
+        if (names[i * step].size > most)
             return false;
         call->has_marked_keys |= database != 0 || full_key_is_marked(names[i * step]);
     }

@@ -1,6 +1,7 @@
 #include "engine/node/client/protocol/command.h"
 
 #include "engine/data/object/full_key.h"
+#include "engine/node/core/node_config.h"
 #include "engine/redis/script_source.h"
 
 bool command_word_is_key(const struct command *command, uint32_t index, uint32_t count) {
@@ -8,6 +9,12 @@ bool command_word_is_key(const struct command *command, uint32_t index, uint32_t
         return false;
     uint32_t last = command->last_key < 0 ? count - 1 : (uint32_t)command->last_key;
     return index <= last && (index - command->first_key) % command->key_step == 0;
+}
+
+uint64_t command_key_bytes_max(const struct command *command, uint64_t limit) {
+    bool stores = (command->flags & COMMAND_WRITES) != 0 && command->place != PLACE_OF_DEL &&
+                  command->place != PLACE_OF_UNLINK && command->place != PLACE_OF_DDEL;
+    return stores ? limit : NODE_KEY_BYTES_MAX;
 }
 
 uint32_t command_count_several_keys(const struct call *call) {

@@ -76,6 +76,8 @@ static inline bool command_walks_keys(const struct command *command) {
 }
 /* True when word `index` of `count` is a key. Never of a script. */
 bool command_word_is_key(const struct command *command, uint32_t index, uint32_t count);
+/* A key can be read and deleted although `limit`, that of the node, has been lowered since. */
+uint64_t command_key_bytes_max(const struct command *command, uint64_t limit);
 uint32_t command_count_several_keys(const struct call *call);
 /* Keys are the words first_key, first_key + key_step ... */
 static inline uint32_t command_key_count(const struct call *call) {

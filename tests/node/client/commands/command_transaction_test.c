@@ -31,7 +31,7 @@ static void a_command_that_is_refused_while_queueing_aborts_all(void **state) {
     (void)state;
     static const char *const COMMANDS[] = {"NOSUCH\r\n",     "GET\r\n",     "WATCH a\r\n",
                                            "DSET a x 1\r\n", "HELLO 3\r\n", "SCAN 0\r\n",
-                                           "CLIENT ID\r\n",  "SAVE\r\n",    "GET long-key\r\n"};
+                                           "CLIENT ID\r\n",  "SAVE\r\n",    "INCR long-key\r\n"};
     struct transcript client = transcript_open(&(struct fake_options){.key_bytes_max = 6});
     for (size_t i = 0; i < sizeof COMMANDS / sizeof COMMANDS[0]; i++) {
         transcript_says(&client, "MULTI\r\nSET a 1\r\n", "+OK\r\n+QUEUED\r\n");
