@@ -6,6 +6,7 @@
 #include "server/tools/backup/backup_absence.h"
 #include "server/tools/backup/backup_commands.h"
 #include "server/tools/backup/backup_reader.h"
+#include "server/tools/store/subcommand_store.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -99,7 +100,7 @@ int backup_list(const struct backup_options *options) {
 /* Reads the backup as a restore does. A file that has changed since fails it even when other
  * replicas make up for that, because the medium cannot be trusted. */
 static bool count_keys(struct backup_index *index) {
-    struct backup_reader *reader = backup_reader_open(index, NULL, 0);
+    struct backup_reader *reader = backup_reader_open(index, store_wall(), NULL, 0);
     if (reader == NULL)
         return false;
     struct transfer progress = transfer_begin("read", TRANSFER_KEYS, index->keys);

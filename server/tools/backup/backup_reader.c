@@ -5,7 +5,6 @@
 #include "engine/data/object/generation.h"
 #include "server/offline/stored_leaf.h"
 #include "server/tools/backup/backup_survey.h"
-#include "server/tools/store/subcommand_store.h"
 
 struct source {
     uint32_t checkpoint;  /* its place in the index */
@@ -30,6 +29,7 @@ struct stream {
 
 struct backup_reader {
     const struct map_contents *map;
+    struct wall_time now;
     struct source *sources; /* room for every checkpoint */
     uint32_t source_count;
     LIST_OF(struct stream) streams;
@@ -117,10 +117,11 @@ static bool is_left_out(const struct backup_checkpoint *checkpoint, const char *
     return false;
 }
 
-struct backup_reader *backup_reader_open(const struct backup_index *index,
+struct backup_reader *backup_reader_open(const struct backup_index *index, struct wall_time now,
                                          const char *const *without, uint32_t without_count) {
     struct backup_reader *reader = memory_allocate_zeroed(1, sizeof *reader);
     reader->map = cluster_map_contents(index->map);
+    reader->now = now;
     reader->sources = memory_allocate_zeroed(index->checkpoints.count, sizeof *reader->sources);
     struct transfer progress = transfer_begin("checked", TRANSFER_BYTES, backup_index_bytes(index));
     bool is_sound = true;
@@ -276,9 +277,9 @@ static bool merge_copies(struct backup_reader *reader, struct bytes place, struc
 
 /* In the order in which GET would show them, from last to first. A collection has siblings only
  * after its keyspace was changed, and no command could write it beside them again. */
-void backup_key_take_values(struct backup_key *key, struct object *object, struct arena *bodies,
-                            struct backup_values *room) {
-    object_present(object, store_wall(), bodies);
+void backup_key_take_values(struct backup_key *key, struct object *object, struct wall_time now,
+                            struct arena *bodies, struct backup_values *room) {
+    object_present(object, now, bodies);
     uint32_t end = object_live_count(object), first = end;
     key->type = end > 0 ? sibling_type(object_winner(object)) : VALUE_STRING;
     for (uint32_t i = 0; i < end; i++) {
@@ -312,7 +313,8 @@ enum backup_step backup_reader_next(struct backup_reader *reader, struct backup_
             full_key_in_leaf(bytes_slice(least, PLACE_KEY_AT - 1, least.size - (PLACE_KEY_AT - 1)));
         if (!merge_copies(reader, least, key->key))
             return BACKUP_FAILED;
-        backup_key_take_values(key, &reader->merge.object, &reader->merge.bodies, &reader->room);
+        backup_key_take_values(key, &reader->merge.object, reader->now, &reader->merge.bodies,
+                               &reader->room);
     }
     return BACKUP_KEY;
 }

@@ -1,11 +1,10 @@
 /* backup_reader: the keys of a backup, each once, with the values that a read of all its replicas
- * would give. Deleted keys are left out, and so are those that have expired by this machine's
- * clock. A counter is its value in digits.
+ * would give. Deleted keys are left out, and so are those that have expired. A counter is its value in digits.
  *
  * Data and hints of every checkpoint are sorted alike, so one pass merges them. Memory grows with
  * the number of members, and with the tables' indexes.
  *
- *     struct backup_reader *reader = backup_reader_open(&index, NULL, 0);
+ *     struct backup_reader *reader = backup_reader_open(&index, now, NULL, 0);
  *     while (backup_reader_next(reader, &key) == BACKUP_KEY)
  *         use(key.key, key.values, key.value_count);
  *     backup_reader_close(reader);
@@ -31,7 +30,7 @@ enum backup_step { BACKUP_KEY, BACKUP_END, BACKUP_FAILED /* after a message */ }
 
 /* Verifies every file and block first, and names what is damaged: other replicas make up for that.
  * The checkpoints of the members named in `without` are not used. Null after a message. */
-struct backup_reader *backup_reader_open(const struct backup_index *index,
+struct backup_reader *backup_reader_open(const struct backup_index *index, struct wall_time now,
                                          const char *const *without, uint32_t without_count);
 MUST_USE enum backup_step backup_reader_next(struct backup_reader *reader, struct backup_key *key);
 /* The next key is the first one again. */
@@ -48,7 +47,7 @@ struct backup_values {
 };
 
 /* Gives the key the values of the object that are alive now, and uses the object up. */
-void backup_key_take_values(struct backup_key *key, struct object *object, struct arena *bodies,
-                            struct backup_values *room);
+void backup_key_take_values(struct backup_key *key, struct object *object, struct wall_time now,
+                            struct arena *bodies, struct backup_values *room);
 
 #endif

@@ -7,17 +7,32 @@
 #include "server/tools/backup/backup_absence.h"
 #include "server/tools/backup/backup_commands.h"
 #include "server/tools/backup/backup_reader.h"
+#include "server/tools/backup/cluster_clock.h"
 #include "server/tools/backup/key_loader.h"
 #include "server/tools/backup/restore_keyspaces.h"
 #include "server/tools/backup/restore_needs.h"
 
 #include <inttypes.h>
 
-static bool may_write(const struct backup_options *options) {
+/* `keys_held` counts expired keys too, until they are removed. */
+static bool holds_keys(struct member_links *links) {
+    bool holds = false;
+    for (struct member_link *link = links->items; !holds && link < links->items + links->count;
+         link++) {
+        if (link->is_absent || info_number(link->info, "keys_held") == 0)
+            continue;
+        redisReply *live = client_ask(&link->node, "INFO keyspace");
+        holds = live == NULL || live->str == NULL || strstr(live->str, ":keys=") != NULL;
+        freeReplyObject(live);
+    }
+    return holds;
+}
+
+static bool may_write(const struct backup_options *options, struct cluster_clock *clock) {
     struct member_links links;
-    bool may =
-        member_links_open(&links, &options->common.access) && member_links_connect_all(&links);
-    if (may && !options->overwrites && member_links_sum(&links, "keys_held") > 0)
+    bool may = member_links_open(&links, &options->common.access) &&
+               member_links_connect_all(&links) && cluster_clock_read(clock, &links);
+    if (may && !options->overwrites && holds_keys(&links))
         may = transfer_say("the cluster holds keys already, so nothing was restored: restore into "
                            "an empty one. --overwrite replaces the keys that the backup has and "
                            "leaves all others");
@@ -28,6 +43,8 @@ static bool may_write(const struct backup_options *options) {
 static bool load(struct backup_reader *reader, struct member_links *links,
                  struct transfer *progress) {
     struct key_loader *loader = key_loader_open(links, progress);
+    if (loader == NULL)
+        return false;
     struct backup_key key;
     enum backup_step step = backup_reader_next(reader, &key);
     while (step == BACKUP_KEY && key_loader_restore(loader, &key))
@@ -75,8 +92,10 @@ int backup_restore_cluster(const struct backup_options *options) {
     for (uint32_t i = 0; is_ready && i < options->without_count; i++)
         is_ready = backup_index_has_member(&index, options->without[i]);
     struct backup_reader *reader = NULL;
-    if (is_ready && may_write(options) && key_loader_await_cluster(&options->common.access))
-        reader = backup_reader_open(&index, options->without, options->without_count);
+    struct cluster_clock clock;
+    if (is_ready && may_write(options, &clock) && key_loader_await_cluster(&options->common.access))
+        reader = backup_reader_open(&index, cluster_clock_now(&clock), options->without,
+                                    options->without_count);
     int code = EXIT_FAILED;
     if (reader != NULL) {
         if (options->without_count > 0)

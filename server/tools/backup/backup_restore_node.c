@@ -12,6 +12,7 @@
 #include "server/tools/backup/backup_commands.h"
 #include "server/tools/backup/backup_reader.h"
 #include "server/tools/backup/backup_survey.h"
+#include "server/tools/backup/cluster_clock.h"
 #include "server/tools/backup/key_loader.h"
 #include "server/tools/store/subcommand_store.h"
 
@@ -100,6 +101,8 @@ static bool find_move(struct move *move, const struct backup_index *index,
 static bool load_moved(const struct move *move, struct backup_reader *reader,
                        struct member_links *links, struct transfer *progress) {
     struct key_loader *loader = key_loader_open(links, progress);
+    if (loader == NULL)
+        return false;
     key_loader_keep_existing(loader);
     struct backup_key key;
     enum backup_step step = BACKUP_END;
@@ -116,7 +119,10 @@ static bool load_moved(const struct move *move, struct backup_reader *reader,
 
 static int restore_moved(const struct move *move, const struct backup_index *index,
                          struct member_links *links) {
-    struct backup_reader *reader = backup_reader_open(index, NULL, 0);
+    struct cluster_clock clock;
+    if (!cluster_clock_read(&clock, links))
+        return EXIT_FAILED;
+    struct backup_reader *reader = backup_reader_open(index, cluster_clock_now(&clock), NULL, 0);
     if (reader == NULL)
         return EXIT_FAILED;
     struct transfer progress = transfer_begin("restored", TRANSFER_KEYS, 0);

@@ -2,7 +2,6 @@
 #include "engine/base/text.h"
 #include "engine/redis/script_host.h"
 #include "server/tools/backup/import_sources.h"
-#include "server/tools/store/subcommand_store.h"
 
 #include <ctype.h>
 #include <fcntl.h>
@@ -77,17 +76,24 @@ static void skip(struct reading *reading, enum named_kind kind, const redisReply
 
 /* Of SET key value EX|PX|EXAT|PXAT number. A lifetime counts from now. False for another command,
  * and for a number that Redis refuses. */
-static bool read_deadline(const redisReply *command, uint64_t *deadline) {
+static bool read_deadline(const redisReply *command, struct wall_time now, uint64_t *deadline) {
     bool is_lifetime = is_word(command, 3, "EX") || is_word(command, 3, "PX");
     uint64_t unit = is_word(command, 3, "EX") || is_word(command, 3, "EXAT")   ? 1000
                     : is_word(command, 3, "PX") || is_word(command, 3, "PXAT") ? 1
                                                                                : 0;
-    uint64_t from = is_lifetime ? store_wall().milliseconds : 0, number;
+    uint64_t from = is_lifetime ? now.milliseconds : 0, number;
     if (unit == 0 || !text_parse_u64(reply_bytes(command->element[4]), &number) || number == 0 ||
         number > (INT64_MAX - from) / unit)
         return false;
     *deadline = from + number * unit;
     return true;
+}
+
+/* Its write would delete a key of that name, or with --drop-expiry bring it back for good. */
+static bool skips_expired(struct import *import, struct wall_time now, uint64_t deadline) {
+    bool has_expired = deadline != 0 && deadline <= now.milliseconds;
+    import->expired += has_expired;
+    return has_expired;
 }
 
 static bool take_command(struct reading *reading, const redisReply *command) {
@@ -99,13 +105,14 @@ static bool take_command(struct reading *reading, const redisReply *command) {
                transfer_say("%s: SELECT needs the number of a database", reading->name);
     bool is_set = is_word(command, 0, "SET");
     uint64_t deadline = 0;
-    bool expires = is_set && words == 5 && read_deadline(command, &deadline);
+    struct wall_time now = key_loader_now(reading->import->loader);
+    bool expires = is_set && words == 5 && read_deadline(command, now, &deadline);
     reading->export_keys += is_set;
     if (!import_select(reading->import, reading->database)) {
         skip(reading, NAMED_OTHER_DATABASE, command);
     } else if (!expires && !(is_set && words == 3)) {
         skip(reading, NAMED_OTHER_COMMAND, command);
-    } else {
+    } else if (!skips_expired(reading->import, now, deadline)) {
         struct bytes value = reply_bytes(command->element[2]);
         if (expires && reading->import->drops_expiry) {
             skip(reading, NAMED_EXPIRY_DROPPED, command);
@@ -149,6 +156,8 @@ static bool load_collection(struct reading *reading, uint64_t deadline) {
         skip_at(reading, NAMED_OTHER_DATABASE, command, number);
         return true;
     }
+    if (skips_expired(reading->import, key_loader_now(reading->import->loader), deadline))
+        return true;
     if (deadline != 0 && reading->import->drops_expiry) {
         skip_at(reading, NAMED_EXPIRY_DROPPED, command, number);
         deadline = 0;

@@ -4,7 +4,6 @@
 #include "engine/redis/resp.h"
 #include "server/tools/backup/import_sources.h"
 #include "server/tools/backup/redis_servers.h"
-#include "server/tools/store/subcommand_store.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -45,12 +44,12 @@ static bool is_wanted(struct import *import, struct bytes key, const char *type,
     return true;
 }
 
-/* By this machine's clock, so a key keeps its remaining lifetime whatever Redis's clock says. */
+/* By the cluster's clock, so a key keeps its remaining lifetime whatever Redis's clock says. */
 static uint64_t deadline_of(struct import *import, struct bytes key, long long milliseconds) {
     char detail[DETAIL_SIZE];
     if (milliseconds < 0)
         return 0;
-    uint64_t deadline = store_wall().milliseconds + (uint64_t)milliseconds;
+    uint64_t deadline = key_loader_now(import->loader).milliseconds + (uint64_t)milliseconds;
     if (!import->drops_expiry)
         return deadline < INT64_MAX ? deadline : INT64_MAX;
     (void)snprintf(detail, sizeof detail, "in %lld s", milliseconds / 1000);

@@ -22,6 +22,7 @@ struct import {
     uint64_t database, into_database; /* with IMPORT_ALL_DATABASES, each keeps its number */
     bool lacks_field_deadlines;       /* the server that is being read has no HPTTL */
     bool drops_expiry, keeps_existing;
+    uint64_t expired; /* keys of a file whose deadline has passed */
 };
 
 /* Keys that --database leaves out are not missing, so they are not named. */

@@ -4,6 +4,7 @@
 #include "engine/base/text.h"
 #include "engine/data/slot.h"
 #include "engine/redis/resp.h"
+#include "server/tools/backup/cluster_clock.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -12,13 +13,17 @@ enum { BATCH_COMMANDS = 1024, BATCH_BYTES = 2 << 20, REDIAL_MILLISECONDS = 5000,
 
 enum write_state { WRITE_DUE, WRITE_DONE, WRITE_REFUSED, WRITE_NEEDLESS };
 
-/* All commands of one key. They begin with a SET or a DEL, so they can be repeated as a whole. */
+/* All commands of one key. They begin with a SET or a DEL, or they ask first, so they can be
+ * repeated as a whole. */
 struct write {
     size_t from, size;         /* of the commands in the batch's text */
     size_t key_from, key_size; /* in that text too */
     uint32_t commands;
     uint32_t member; /* to which it was sent */
     bool is_large;   /* its key or its only value is over the limit */
+    bool asks_first; /* whether the key exists. Such a write is alone in its batch. */
+    bool is_watched; /* The answer to that question holds until its EXEC. */
+    bool is_sent;
     uint8_t database;
     enum write_state state;
 };
@@ -32,6 +37,7 @@ struct batch {
 struct key_loader {
     struct member_links *links;
     struct transfer *progress;
+    struct cluster_clock clock;
     struct batch filling, flying;
     uint64_t key_bytes_max, value_bytes_max, databases;
     uint8_t database; /* of the keys that come now */
@@ -71,9 +77,14 @@ uint64_t key_loader_ask_limit(struct client *node, const char *name) {
 }
 
 struct key_loader *key_loader_open(struct member_links *links, struct transfer *progress) {
+    struct cluster_clock clock;
+    if (!cluster_clock_read(&clock, links))
+        return NULL;
     struct key_loader *loader = memory_allocate_zeroed(1, sizeof *loader);
     loader->links = links;
     loader->progress = progress;
+    loader->clock = clock;
+    loader->dialled = change_milliseconds_now();
     loader->key_bytes_max = key_loader_ask_limit(&links->client.node, "key-bytes-max");
     loader->value_bytes_max = key_loader_ask_limit(&links->client.node, "value-bytes-max");
     loader->databases = key_loader_ask_limit(&links->client.node, "databases");
@@ -86,6 +97,10 @@ void key_loader_keep_existing(struct key_loader *loader) {
 
 uint64_t key_loader_value_limit(const struct key_loader *loader) {
     return loader->value_bytes_max;
+}
+
+struct wall_time key_loader_now(const struct key_loader *loader) {
+    return cluster_clock_now(&loader->clock);
 }
 
 bool key_loader_select(struct key_loader *loader, uint64_t database) {
@@ -113,13 +128,9 @@ static struct bytes key_of(const struct batch *batch, const struct write *write)
 /* --- sending ---------------------------------------------------------------------------------- */
 
 static void dial(struct key_loader *loader) {
-    if (loader->dialled != 0 && change_milliseconds_now() - loader->dialled < REDIAL_MILLISECONDS)
+    if (change_milliseconds_now() - loader->dialled < REDIAL_MILLISECONDS)
         return;
-    for (uint32_t i = 0; i < loader->links->count; i++) {
-        struct member_link *link = &loader->links->items[i];
-        if (!link->is_absent)
-            (void)member_links_connect(loader->links, link); /* others take its keys */
-    }
+    member_links_connect_any(loader->links); /* They take the keys of the others. */
     loader->dialled = change_milliseconds_now();
 }
 
@@ -145,6 +156,28 @@ static void send_write(redisContext *connection, const struct batch *batch,
         (void)redisAppendCommand(connection, "SELECT 0");
 }
 
+/* Otherwise the write is needless, or has failed. */
+static bool finds_key_absent(struct key_loader *loader, struct client *node, struct write *write) {
+    struct bytes key = key_of(&loader->flying, write);
+    bool may_ask = client_enter_database(node, write->database);
+    if (may_ask && write->is_watched) {
+        redisReply *watch = client_ask(node, "WATCH %b", key.data, key.size);
+        may_ask = watch != NULL;
+        freeReplyObject(watch);
+    }
+    redisReply *exists = may_ask ? client_ask(node, "EXISTS %b", key.data, key.size) : NULL;
+    bool is_absent = exists != NULL && exists->integer == 0;
+    if (exists == NULL)
+        loader->problem = node->problem;
+    else if (!is_absent)
+        write->state = WRITE_NEEDLESS;
+    freeReplyObject(exists);
+    if (!is_absent && write->is_watched)
+        freeReplyObject(client_ask(node, "UNWATCH"));
+    client_leave_database(node, write->database);
+    return is_absent;
+}
+
 static void send_batch(struct key_loader *loader) {
     struct batch *batch = &loader->flying;
     dial(loader);
@@ -153,9 +186,10 @@ static void send_batch(struct key_loader *loader) {
         if (write->state != WRITE_DUE)
             continue;
         write->member = route(loader->links, key_of(batch, write));
-        redisContext *connection = loader->links->items[write->member].node.connection;
-        if (connection != NULL)
-            send_write(connection, batch, write);
+        struct client *node = &loader->links->items[write->member].node;
+        write->is_sent = !write->asks_first || finds_key_absent(loader, node, write);
+        if (write->is_sent && node->connection != NULL)
+            send_write(node->connection, batch, write);
     }
     /* An error shows when the replies are read. */
     for (uint32_t i = 0; i < loader->links->count; i++) {
@@ -190,7 +224,11 @@ static enum write_state receive(struct key_loader *loader, const struct write *w
     struct client_problem refusal = {0};
     for (uint32_t i = 0; i < write->commands + (write->database != 0 ? 2 : 0); i++) {
         redisReply *reply = receive_reply(&link->node);
-        if (reply != NULL) {
+        if (reply != NULL && reply->type == REDIS_REPLY_NIL && write->is_watched) {
+            loader->problem = (struct client_problem){.sentence = "a key changes all the time"};
+            state = WRITE_DUE;
+            freeReplyObject(reply);
+        } else if (reply != NULL) {
             state = reply->type == REDIS_REPLY_NIL && write->commands == 1 ? WRITE_NEEDLESS : state;
             freeReplyObject(reply);
         } else if (client_is_refused(&link->node, "REFUSED")) {
@@ -228,7 +266,7 @@ static uint32_t receive_batch(struct key_loader *loader) {
     struct batch *batch = &loader->flying;
     uint32_t due = 0;
     for (uint32_t i = 0; i < batch->writes.count; i++) {
-        if (batch->writes.items[i].state == WRITE_DUE)
+        if (batch->writes.items[i].state == WRITE_DUE && batch->writes.items[i].is_sent)
             batch->writes.items[i].state = receive(loader, &batch->writes.items[i]);
     }
     for (uint32_t i = 0; i < batch->writes.count; i++) {
@@ -288,27 +326,14 @@ static bool end_write(struct key_loader *loader, struct write write) {
     write.database = loader->database;
     *LIST_ADD(&batch->writes) = write;
     batch->commands += write.commands;
-    return (batch->commands < BATCH_COMMANDS && batch->text.size < BATCH_BYTES) ||
+    return (batch->commands < BATCH_COMMANDS && batch->text.size < BATCH_BYTES &&
+            !write.asks_first) ||
            swap_batches(loader);
 }
 
-/* For a key that has no conditional write. False after a message. */
-static bool ask_whether_kept(struct key_loader *loader, struct bytes key, bool *is_kept) {
-    *is_kept = false;
-    if (!loader->keeps_existing || key.size > loader->key_bytes_max)
-        return true;
-    if (!swap_batches(loader) || !complete_batch(loader))
-        return false;
-    struct member_link *link = &loader->links->items[route(loader->links, key)];
-    redisReply *exists = client_enter_database(&link->node, loader->database)
-                             ? client_ask(&link->node, "EXISTS %b", key.data, key.size)
-                             : NULL;
-    client_leave_database(&link->node, loader->database);
-    if (exists == NULL)
-        return member_link_complain(link);
-    *is_kept = exists->integer > 0;
-    freeReplyObject(exists);
-    return true;
+/* For a key that has no write with NX. False after a message. */
+static bool prepare_to_ask(struct key_loader *loader, bool asks_first) {
+    return !asks_first || loader->filling.writes.count == 0 || swap_batches(loader);
 }
 
 static bool offers_set_nx(const struct key_loader *loader, struct bytes key) {
@@ -318,24 +343,29 @@ static bool offers_set_nx(const struct key_loader *loader, struct bytes key) {
 
 bool key_loader_put(struct key_loader *loader, struct bytes key, const struct bytes *values,
                     const uint64_t *deadlines, uint32_t count) {
-    bool if_absent = loader->keeps_existing && count == 1 && offers_set_nx(loader, key), is_kept;
-    if (!if_absent && (!ask_whether_kept(loader, key, &is_kept) || is_kept))
-        return is_kept;
     if (count > 1 && keyspace_for(loader, key)->linearizable) {
         transfer_name_key(loader->progress, NAMED_ONE_LOADED, key, "its keyspace is linearizable");
         values += count - 1;
         deadlines += count - 1;
         count = 1;
     }
+    bool if_absent = loader->keeps_existing && count == 1 && offers_set_nx(loader, key);
+    bool asks_first = loader->keeps_existing && !if_absent;
+    if (!prepare_to_ask(loader, asks_first))
+        return false;
     struct batch *batch = &loader->filling;
-    struct write write = {.from = batch->text.size, .key_size = key.size, .commands = count};
+    struct write write = {.from = batch->text.size,
+                          .key_size = key.size,
+                          .commands = count,
+                          .asks_first = asks_first && key.size <= loader->key_bytes_max};
     for (uint32_t i = 0; i < count; i++) {
+        bool replaces = i == 0 && (count == 1 || !asks_first);
         resp_put_array(&batch->text,
-                       (i == 0 ? 3u : 4u) + (deadlines[i] != 0 ? 2u : 0u) + if_absent);
-        resp_put_text(&batch->text, i == 0 ? "SET" : "DSET");
+                       (replaces ? 3u : 4u) + (deadlines[i] != 0 ? 2u : 0u) + if_absent);
+        resp_put_text(&batch->text, replaces ? "SET" : "DSET");
         resp_put_bulk(&batch->text, key);
         write.key_from = batch->text.size - key.size - 2;
-        if (i > 0)
+        if (!replaces)
             resp_put_text(&batch->text, ""); /* the empty context supersedes nothing */
         resp_put_bulk(&batch->text, values[i]);
         if (deadlines[i] != 0)
@@ -395,12 +425,15 @@ bool key_loader_put_collection(struct key_loader *loader, struct bytes key,
     if (!key_loader_takes_collection(loader, key, collection->type, collection->count) ||
         !fits(loader, key, collection))
         return true;
-    bool is_kept;
-    if (!ask_whether_kept(loader, key, &is_kept) || is_kept)
-        return is_kept;
+    bool asks_first = loader->keeps_existing && key.size <= loader->key_bytes_max;
+    if (!prepare_to_ask(loader, asks_first))
+        return false;
     struct buffer *text = &loader->filling.text;
-    struct write write = {
-        .from = text->size, .key_size = key.size, .is_large = key.size > loader->key_bytes_max};
+    struct write write = {.from = text->size,
+                          .key_size = key.size,
+                          .is_large = key.size > loader->key_bytes_max,
+                          .asks_first = asks_first,
+                          .is_watched = asks_first};
     put_word(text, "MULTI");
     write.commands = 2 + transfer_put_collection(text, key, collection, deadline);
     put_word(text, "EXEC");

@@ -23,10 +23,14 @@ struct key_loader;
 MUST_USE bool key_loader_await_cluster(const struct cluster_access *access);
 /* Reads a numeric setting with CONFIG GET. If the node does not tell, the result means no limit. */
 uint64_t key_loader_ask_limit(struct client *node, const char *name);
-/* `progress` counts the keys that were written. */
+/* `progress` counts the keys that were written. Null after a message. */
 struct key_loader *key_loader_open(struct member_links *links, struct transfer *progress);
-/* From now on, a key that exists is left alone, and not counted. */
+/* From now on, a key that exists is left alone, and not counted. The cluster decides that with the
+ * write, except in a keyspace that refuses conditional writes: there the loader asks just before.
+ * Siblings are added beside whatever another client writes meanwhile. */
 void key_loader_keep_existing(struct key_loader *loader);
+/* The cluster's time of day, from which lifetimes count. */
+struct wall_time key_loader_now(const struct key_loader *loader);
 /* limits.value of the node that gave the map. A member with a lower one refuses more. */
 uint64_t key_loader_value_limit(const struct key_loader *loader);
 /* The names that follow are in this database. False when the cluster does not offer it. */

@@ -70,9 +70,13 @@ static void connect_unless_absent(void *context, uint32_t index) {
         (void)member_links_connect(links, &links->items[index]);
 }
 
+void member_links_connect_any(struct member_links *links) {
+    at_once(links->count, connect_unless_absent, links);
+}
+
 bool member_links_connect_all(struct member_links *links) {
     bool all_answer = true;
-    at_once(links->count, connect_unless_absent, links);
+    member_links_connect_any(links);
     for (uint32_t i = 0; i < links->count; i++) {
         if (!links->items[i].is_absent && links->items[i].node.connection == NULL)
             all_answer = member_link_complain(&links->items[i]);
@@ -183,15 +187,6 @@ void member_links_close(struct member_links *links) {
     close_members(links);
     change_client_close(&links->client);
     *links = (struct member_links){0};
-}
-
-uint64_t member_links_sum(const struct member_links *links, const char *figure) {
-    uint64_t sum = 0;
-    for (uint32_t i = 0; i < links->count; i++) {
-        if (links->items[i].info != NULL)
-            sum += info_number(links->items[i].info, figure);
-    }
-    return sum;
 }
 
 uint64_t member_links_count_keys(const struct member_links *links) {

@@ -37,11 +37,10 @@ MUST_USE bool member_links_reopen(struct member_links *links);
 void member_links_close(struct member_links *links);
 /* Connects unless the link is connected. On false, link->node.problem says why. */
 bool member_links_connect(const struct member_links *links, struct member_link *link);
-/* Connects to all members but the absent ones, at once. False after a message for each member that
- * does not answer. */
+/* Connects to all members that answer, at once. */
+void member_links_connect_any(struct member_links *links);
+/* The same, but false after a message for each member that has started and does not answer. */
 MUST_USE bool member_links_connect_all(struct member_links *links);
-/* The sum of a figure of INFO over the connected members. */
-uint64_t member_links_sum(const struct member_links *links, const char *figure);
 /* About how many keys the cluster has: each is listed by one member. */
 uint64_t member_links_count_keys(const struct member_links *links);
 void member_link_close(struct member_link *link);

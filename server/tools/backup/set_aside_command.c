@@ -6,6 +6,7 @@
 #include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/tools/backup/backup_reader.h"
+#include "server/tools/backup/cluster_clock.h"
 #include "server/tools/backup/key_loader.h"
 #include "server/tools/cluster/view/cluster_options.h"
 
@@ -42,6 +43,7 @@ struct aside {
 struct asides {
     struct operands prefixes;
     bool restores, overwrites, drops;
+    struct cluster_clock clock;
     LIST_OF(struct aside) all;
 };
 
@@ -159,7 +161,8 @@ static bool visit(const struct asides *asides, struct key_loader *loader, uint64
         struct object object;
         if ((i == 0 || !bytes_equal(aside[-1].key, aside->key)) &&
             object_decode(aside->object, &object))
-            backup_key_take_values(&key, &object, &bodies, &room);
+            backup_key_take_values(&key, &object, cluster_clock_now(&asides->clock), &bodies,
+                                   &room);
         *count += key.value_count > 0;
         if (key.value_count > 0 && loader != NULL)
             goes_on = key_loader_restore(loader, &key);
@@ -174,6 +177,8 @@ static int finish(struct asides *asides, struct member_links *links) {
     bool restores = asides->restores;
     struct transfer progress = transfer_begin("restored", TRANSFER_KEYS, 0);
     struct key_loader *loader = restores ? key_loader_open(links, &progress) : NULL;
+    if (restores && loader == NULL)
+        return EXIT_FAILED;
     uint64_t count = 0;
     if (restores && !asides->overwrites)
         key_loader_keep_existing(loader);
@@ -214,7 +219,8 @@ int run_backup_set_aside(int argc, char **argv) {
         return options_refuse("--overwrite needs --restore");
     cluster_options_settle(&options);
     struct member_links links;
-    bool answers = member_links_open(&links, &options.access) && member_links_connect_all(&links);
+    bool answers = member_links_open(&links, &options.access) && member_links_connect_all(&links) &&
+                   cluster_clock_read(&asides.clock, &links);
     for (uint32_t i = 0; answers && i < links.count; i++)
         answers = fetch(&asides, &links.items[i]);
     int code = answers ? finish(&asides, &links) : EXIT_FAILED;

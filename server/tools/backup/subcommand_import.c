@@ -29,9 +29,10 @@ static int run(struct import *import, const struct cluster_access *access,
                const struct redis_source *redis, const char *path) {
     struct member_links links = {0};
     import->progress = transfer_begin("imported", TRANSFER_KEYS, 0);
-    bool is_done = key_loader_await_cluster(access) && member_links_open(&links, access);
-    if (is_done) {
+    if (key_loader_await_cluster(access) && member_links_open(&links, access))
         import->loader = key_loader_open(&links, &import->progress);
+    bool is_done = import->loader != NULL;
+    if (is_done) {
         if (import->keeps_existing)
             key_loader_keep_existing(import->loader);
         is_done = path != NULL ? import_from_file(import, path) : import_from_redis(import, redis);
@@ -41,6 +42,8 @@ static int run(struct import *import, const struct cluster_access *access,
     }
     member_links_close(&links);
     transfer_end(&import->progress);
+    if (import->expired > 0)
+        (void)transfer_say("keys that have expired, and are left out: %" PRIu64, import->expired);
     if (is_done)
         printf("imported %" PRIu64 " keys in %.1f s\n", import->progress.done,
                transfer_seconds(&import->progress));

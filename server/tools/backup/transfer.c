@@ -156,7 +156,7 @@ uint32_t transfer_put_collection(struct buffer *to, struct bytes key,
 }
 
 bool retry_after(struct retry *retry, const char *error) {
-    static const char *const FINAL[] = {"FULL", "ERR", "NOAUTH", "WRONGPASS", "REFUSED"};
+    static const char *const FINAL[] = {"FULL", "ERR", "NOAUTH", "WRONGPASS", "NOPERM", "REFUSED"};
     for (size_t i = 0; i < sizeof FINAL / sizeof FINAL[0]; i++) {
         if (error_has_code(error, FINAL[i]))
             return false;

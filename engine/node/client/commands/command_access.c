@@ -3,6 +3,8 @@
 
 enum { LOGGED_WORDS_MAX = 8, LOGGED_WORD_BYTES_MAX = 64 };
 
+static const char *const RIGHT_NAMES[] = USER_RIGHT_NAMES;
+
 /* --- rights ----------------------------------------------------------------------------------- */
 
 /* `list` has names with spaces between them. An empty first name is the command alone. */
@@ -59,7 +61,7 @@ static bool lacks_database(const struct session *session, const struct call *cal
            !user_has_database(session->user, command_database(session));
 }
 
-/* The errors are those of Redis 7.0, which client libraries know. */
+/* The errors begin as those of Redis 7.0, which client libraries know. */
 bool command_is_permitted(const struct session *session, const struct call *call,
                           struct buffer *problem) {
     const struct user_config *user = session->user;
@@ -73,7 +75,9 @@ bool command_is_permitted(const struct session *session, const struct call *call
     if (lacking != 0 && (lacking != RIGHT_SCRIPTING || session->config->runs_scripts)) {
         resp_open_error(problem, "NOPERM this user has no permissions to run the '");
         command_append_lower(problem, bytes_of_text(call->command->name));
-        text_append(problem, "' command");
+        text_append(problem, "' command: it lacks the right `");
+        text_append(problem, RIGHT_NAMES[__builtin_ctz(lacking)]);
+        text_append(problem, "`");
         resp_close_error(problem);
         return false;
     }
@@ -131,7 +135,6 @@ void command_log_administration(struct session *session, const struct call *call
 /* In the syntax of Redis' rules, without the digests that it shows. While scripts are off, nobody
  * lacks a command for want of their right. */
 static void append_rules(struct buffer *line, const struct user_config *user, bool runs_scripts) {
-    static const char *const NAMES[] = USER_RIGHT_NAMES;
     bool has_all = (user->rights | (runs_scripts ? 0 : RIGHT_SCRIPTING)) == RIGHTS_ALL;
     text_append(line, "user ");
     buffer_append(line, user->name);
@@ -152,7 +155,7 @@ static void append_rules(struct buffer *line, const struct user_config *user, bo
     for (uint32_t i = 0; !has_all && i < USER_RIGHT_COUNT; i++) {
         if ((user->rights >> i & 1) != 0) {
             text_append(line, " +@");
-            text_append(line, NAMES[i]);
+            text_append(line, RIGHT_NAMES[i]);
         }
     }
 }
