@@ -4,7 +4,10 @@
 #include "harness/commands/sim_command.h"
 #include "harness/init/init_texts.h"
 #include "harness/scenario/scenario_schema.h"
+#include "harness/scenario/yaml_tree.h"
 #include "server/text/quoting.h"
+#include "server/yaml/config_file.h"
+#include "server/yaml/config_reader.h"
 
 #include <errno.h>
 #include <libgen.h>
@@ -24,6 +27,7 @@ static const char HELP[] =
     "  dunlin-sim init --config /etc/dunlin/n1.yaml\n"
     "  dunlin-sim init tests/scenarios --github --url \"$DUNLIN_URL\" --revision main\n";
 
+#define GITLAB_STAGE "test"
 #define GITLAB_INCLUDE "include: [{local: .gitlab/dunlin.yml}]\n"
 
 struct init {
@@ -109,19 +113,57 @@ static bool create(struct init *init, const char *directory, const char *name,
     return is_written;
 }
 
+/* GitLab refuses the whole pipeline if `stages` lacks the stage of one job, and makes none that has
+ * only .pre and .post. Null if the project's file, which may be null, lists no other. */
+static const char *choose_stage(const struct tree *pipeline) {
+    const struct tree *stages = pipeline == NULL ? NULL : tree_find(pipeline, "stages");
+    const char *chosen = NULL;
+    for (uint32_t i = 0; stages != NULL && stages->kind == TREE_LIST && i < stages->count; i++) {
+        const char *name = stages->children[i]->text;
+        if (name != NULL && strcmp(name, ".pre") != 0 && strcmp(name, ".post") != 0 &&
+            (chosen == NULL || strcmp(name, GITLAB_STAGE) == 0))
+            chosen = name;
+    }
+    return chosen;
+}
+
+/* Null if the project has no such file yet, or none that can be read. */
+static struct tree *read_pipeline(const struct init *init) {
+    char path[PATH_MAX + sizeof "/.gitlab-ci.yml"];
+    (void)snprintf(path, sizeof path, "%s/.gitlab-ci.yml", init->root);
+    struct buffer text = {0};
+    struct config_problem problem = {0};
+    bool is_read = config_read_text(path, CONFIG_FILE_MEBIBYTES_MAX, &text, &problem);
+    struct tree *pipeline = is_read && text.size > 0 ? tree_read(buffer_bytes(&text)) : NULL;
+    buffer_deinit(&text);
+    return pipeline;
+}
+
+static void create_gitlab_job(struct init *init) {
+    struct buffer text = {0};
+    struct tree *pipeline = read_pipeline(init);
+    const char *listed = choose_stage(pipeline);
+    struct workflow workflow = init->workflow;
+    workflow.stage = listed != NULL ? listed : GITLAB_STAGE;
+    init_append_workflow(INIT_GITLAB_JOB, &workflow, &text);
+    create(init, init->root, ".gitlab/dunlin.yml", &text);
+    text_append(&text, GITLAB_INCLUDE);
+    if (!create(init, init->root, ".gitlab-ci.yml", &text))
+        printf("It needs this line: " GITLAB_INCLUDE "%s",
+               listed != NULL ? ""
+                              : "The job is in the stage `" GITLAB_STAGE "`. If a file that you "
+                                "include sets `stages`, give the job one of those.\n");
+    tree_free(pipeline);
+}
+
 static void create_workflows(struct init *init) {
     struct buffer text = {0};
     if (init->wants_github) {
         init_append_workflow(INIT_GITHUB_WORKFLOW, &init->workflow, &text);
         create(init, init->root, ".github/workflows/dunlin.yml", &text);
     }
-    if (init->wants_gitlab) {
-        init_append_workflow(INIT_GITLAB_JOB, &init->workflow, &text);
-        create(init, init->root, ".gitlab/dunlin.yml", &text);
-        text_append(&text, GITLAB_INCLUDE);
-        if (!create(init, init->root, ".gitlab-ci.yml", &text))
-            printf("It needs this line: " GITLAB_INCLUDE);
-    }
+    if (init->wants_gitlab)
+        create_gitlab_job(init);
 }
 
 static bool create_scenario(struct init *init) {

@@ -79,6 +79,16 @@ class Init(unittest.TestCase):
         self.assertEqual(self.load(".github/workflows/dunlin.yml")["env"]["SCENARIOS"],
                          "tests/scenarios")
 
+    def test_the_gitlab_job_takes_a_stage_that_the_project_has(self):
+        for pipeline, stage in [("stages: [.pre, 'a: b', ship]\n", "a: b"),
+                                ("\ufeffstages:\r\n  - build\r\n  - test\r\n", "test"),
+                                ("stages: [build]\njob: {script: !reference [.a, b]}\n", "build"),
+                                ("include: other.yml\n", "test"), ("", "test")]:
+            (self.root / ".gitlab-ci.yml").write_text(pipeline)
+            (self.root / ".gitlab/dunlin.yml").unlink(missing_ok=True)
+            self.sim("init", *WORKFLOWS)
+            self.assertEqual(self.load(".gitlab/dunlin.yml")["dunlin-scenarios"]["stage"], stage)
+
     def test_users_text_stays_text_and_each_night_has_new_seeds(self):
         odd = "-it's \"$HOME\": `id` #1 @URL@ *"
         self.sim("init", "--github", "--gitlab", "--url", odd, "--revision", "1e10", "--", odd)
