@@ -52,6 +52,23 @@ static bool continues_character(uint8_t byte) {
     return (byte & 0xc0) == 0x80;
 }
 
+/* gnuplot's SVG leaves "&#x" and "]]>" as they are, which XML takes for syntax. */
+static bool completes_markup(struct bytes words, size_t at) {
+    return (at >= 1 && memcmp(words.data + at - 1, "&#", 2) == 0) ||
+           (at >= 2 && memcmp(words.data + at - 2, "]]>", 3) == 0);
+}
+
+static void append_label_byte(struct bytes words, size_t at, bool is_unicode, struct buffer *to) {
+    static const char WORD_JOINER[] = "\xe2\x81\xa0"; /* It has no width. */
+    uint8_t byte = words.data[at];
+    if (completes_markup(words, at))
+        text_append(to, WORD_JOINER);
+    if (byte < ' ' || (byte >= 128 && !is_unicode))
+        buffer_put_u8(to, ' ');
+    else
+        append_format(to, strchr(",\"\\", byte) != NULL ? "\\%03o" : "%c", byte);
+}
+
 uint32_t plot_append_label(struct bytes words, const char *line_break, struct buffer *to) {
     enum { LINE = 26, LABEL_MAX = 110 };
     uint32_t lines = 1;
@@ -67,8 +84,7 @@ uint32_t plot_append_label(struct bytes words, const char *line_break, struct bu
             line = at;
             lines++;
         } else {
-            bool is_kept = byte < 128 ? strchr(",\"\\#<>&|", byte) == NULL : is_unicode;
-            buffer_put_u8(to, is_kept ? byte : ' ');
+            append_label_byte(words, at, is_unicode, to);
         }
     }
     return lines;

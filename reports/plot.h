@@ -21,8 +21,8 @@ extern const char PLOT_CHOICE[], PLOT_FRESHNESS[], PLOT_LATENCY[], PLOT_AVAILABI
  * The first value is TITLE, which may be any text. The others are script. */
 bool plot_draw(const char *directory, const char *name, const char *script,
                const struct template_value *values, uint32_t count);
-/* A user's words, without what gnuplot or its SVG would take for syntax. Long ones are broken
- * between two words. Returns the number of lines. They must reach gnuplot only as data. */
+/* A user's words, for a field of a data file that stands between double quotes. Long ones are
+ * broken between two words. Returns the number of lines. They must reach gnuplot only as data. */
 uint32_t plot_append_label(struct bytes words, const char *line_break, struct buffer *to);
 /* A user's text as a string of gnuplot, with its quotes: the only way for it into a script. */
 void plot_append_string(const char *text, struct buffer *to);

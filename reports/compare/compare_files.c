@@ -60,8 +60,9 @@ static void append_points(const struct compare *compare, struct buffer *to) {
     append_headings(compare, to);
     for (uint32_t i = 0; i < compare->variants.count; i++) {
         char *name = compare_name(compare, &compare->variants.items[i]);
-        (void)plot_append_label(bytes_of_text(name), "|", to);
-        append_format(to, ",%u", compare->variants.items[i].missed);
+        text_append(to, "\"");
+        (void)plot_append_label(bytes_of_text(name), " ", to);
+        append_format(to, "\",%u", compare->variants.items[i].missed);
         append_figures(compare, &compare->variants.items[i], to);
         free(name);
     }

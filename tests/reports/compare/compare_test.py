@@ -111,7 +111,7 @@ class Compare(Commands):
             self.assertFalse(Path("out").exists())
 
     def test_names_and_values_stay_text(self) -> None:
-        odd = "<i>`touch x`,\"'%s @ROWS@ é.yaml"
+        odd = "<i>`touch x`,\"'%s&#x;]]>|\\n @ROWS@ é.yaml"
         Path(odd).write_text(SHOP)
         self.sim(f"compare shop.yaml {shlex.quote(odd)} --vary 'cluster.keyspace={{r: 1, "
                  "w: 3}' --seed 1 -o out")
@@ -119,7 +119,9 @@ class Compare(Commands):
                           for row in rows_of("out/compare.csv")],
                          [("shop.yaml", "{r: 1, w: 3}"), (odd, "{r: 1, w: 3}")])
         self.assertNotIn("<i>", Path("out/page.html").read_text())
-        self.assertIn("`touch", "".join(ElementTree.parse("out/latency.svg").getroot().itertext()))
+        drawn = "".join(ElementTree.parse("out/latency.svg").getroot().itertext())
+        for word in odd.removesuffix(".yaml").split():
+            self.assertIn(word, drawn.replace("\N{WORD JOINER}", ""))
         self.assertFalse(Path("out/x").exists())
 
     def test_a_replay_keeps_what_was_set(self) -> None:
