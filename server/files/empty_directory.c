@@ -22,3 +22,7 @@ bool directory_is_empty(const char *path) {
     errno = number;
     return number == 0;
 }
+
+bool directory_has_entries(const char *path) {
+    return !directory_is_empty(path) && errno != ENOENT;
+}

@@ -10,5 +10,7 @@
 
 /* On false, errno is set: to ENOTEMPTY if the directory holds anything else. */
 bool directory_is_empty(const char *path);
+/* False if it is empty, or does not exist. */
+bool directory_has_entries(const char *path);
 
 #endif

@@ -109,7 +109,14 @@ static bool derive(const struct keyspace_config *parent, const struct keyspace_c
     config->prefix = identity->prefix;
     config->database = identity->database;
     config->new_clusters_only = false;
-    return apply(texts, config, problem);
+    if (apply(texts, config, problem))
+        return true;
+    if (parent->linearizable && texts->linearizable == NULL)
+        append_format(problem,
+                      ". It takes keys from the linearizable keyspace '%.*s', and begins as that "
+                      "one. To give that up for them, add linearizable=false",
+                      (int)parent->name.size, (const char *)parent->name.data);
+    return false;
 }
 
 /* A new keyspace begins as the one that has its keys, so that they lose nothing unasked. Keys of
@@ -161,6 +168,9 @@ bool change_keyspace_read(const struct map_contents *map, const char *name, char
     if (present != NULL && texts.prefix != NULL &&
         !bytes_equal(present->prefix, bytes_of_text(texts.prefix)))
         return refuse(problem, texts.prefix, "': a keyspace keeps its prefix. Make another one");
+    const struct keyspace_config *namesake = texts.name == NULL ? NULL : find(map, texts.name);
+    if (namesake != NULL && namesake != present)
+        return refuse(problem, texts.name, "' is the name of another keyspace");
     *change = (struct map_change){.kind = MAP_KEYSPACE};
     if (present == NULL)
         return read_new(map, name, &texts, &change->keyspace, problem);

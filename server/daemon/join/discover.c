@@ -9,7 +9,6 @@
 #include "server/files/empty_directory.h"
 #include "server/text/quoting.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <unistd.h>
 
@@ -133,10 +132,6 @@ static bool take_name(struct server_config *config, const char *path,
     return true;
 }
 
-static bool has_data(const char *directory) {
-    return !directory_is_empty(directory) && errno != ENOENT;
-}
-
 bool discover_check(const char *address, const char *join) {
     char host[ADDRESS_TEXT_SIZE];
     int port;
@@ -153,7 +148,7 @@ bool discover_cluster(struct server_config *config, const char *path,
                       struct server_overrides *overrides, struct buffer *problem) {
     struct survey survey = {0};
     struct cluster_map *map = join_read_kept(config);
-    if (map == NULL && !(config->is_founder && has_data(config->directory))) {
+    if (map == NULL && !(config->is_founder && directory_has_entries(config->directory))) {
         join_log_in(config);
         map = await_map(config, overrides->discover, &survey);
     }

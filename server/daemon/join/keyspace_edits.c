@@ -3,8 +3,10 @@
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "engine/cluster/map/cluster_map_codec.h"
+#include "server/daemon/join/founders_maps.h"
 #include "server/daemon/join/join.h"
 #include "server/daemon/join/map_copy.h"
+#include "server/files/empty_directory.h"
 #include "server/files/whole_file.h"
 #include "server/plan/change_keyspace.h"
 #include "server/text/quoting.h"
@@ -96,12 +98,40 @@ void keyspace_edits_remember(const struct server_config *config, const struct no
 
 /* --- comparing -------------------------------------------------------------------------------- */
 
+static bool has_name(const struct keyspace_list *list, struct bytes name) {
+    for (uint32_t i = 0; i < list->count; i++) {
+        if (bytes_equal(list->items[i].name, name))
+            return true;
+    }
+    return false;
+}
+
+static void append_free_name_command(const struct keyspace_list *cluster,
+                                     const struct keyspace_config *present, struct buffer *to) {
+    char name[sizeof "former" + 2];
+    struct keyspace_config renamed = *present;
+    for (uint32_t i = 1; has_name(cluster, renamed.name); i++) {
+        (void)snprintf(name, sizeof name, "former%u", i % 100);
+        renamed.name = bytes_of_text(name);
+    }
+    change_keyspace_append_command(present, &renamed, to);
+}
+
 static void explain(const struct keyspace_list *cluster, const struct keyspace_config *wanted,
                     const char *what, struct buffer *to) {
     append_format(to,
                   "keyspaces: '%.*s' %s. Files only found a cluster, and this command changes "
                   "it: `",
                   (int)wanted->name.size, (const char *)wanted->name.data, what);
+    for (uint32_t i = 0; i < cluster->count; i++) {
+        const struct keyspace_config *other = &cluster->items[i];
+        if (!bytes_equal(other->name, wanted->name) || keyspace_compare(other, wanted) == 0)
+            continue;
+        /* A keyspace keeps its keys, so it must first give its name up. */
+        append_free_name_command(cluster, other, to);
+        text_append(to, "`, with your --address. Then ask again for the next step");
+        return;
+    }
     change_keyspace_append_command(enclosing(cluster, wanted), wanted, to);
     text_append(to, "`, with your --address");
 }
@@ -168,36 +198,71 @@ static struct cluster_map *read_map(const struct server_config *config) {
     return map;
 }
 
+/* What a node has in its directory. */
+struct memory {
+    uint32_t version; /* of the cluster at that time. 0: nothing is remembered. */
+    struct map_contents contents;
+};
+
+/* `map` is the cluster's, or null if only the memory tells of a first one. */
+static bool agrees(const struct node_config *config, const struct memory *memory,
+                   const struct map_contents *map, bool is_first, struct buffer *why) {
+    uint32_t version = memory->version == 0 && is_first && map ? map->protocol : memory->version;
+    struct keyspace_list before =
+        list_of(memory->contents.keyspaces, memory->contents.keyspace_count, is_first);
+    struct keyspace_list file =
+        list_of(config->keyspaces, count_in_force(config, version), is_first);
+    struct keyspace_list cluster = before;
+    if (map != NULL) {
+        uint32_t count;
+        const struct keyspace_config *targets = map_target_keyspaces(map, &count);
+        cluster = list_of(targets, count, true);
+    }
+    if (version != 0 &&
+        !allows_edits(&cluster, is_first ? &cluster : &before, &file, is_first, why))
+        return false;
+    if (!is_first && !config->omits_keyspaces)
+        warn_of_ignored(&cluster, &file, version != 0);
+    return true;
+}
+
+/* The memory is not the last word while the node has its first map. The cluster may have changed
+ * without this node, and release 0.9 runs without keeping the memory. */
+static bool agrees_with_founders(const struct server_config *config, const struct memory *memory,
+                                 struct buffer *why) {
+    bool is_remembered = agrees(&config->node, memory, NULL, true, why);
+    if ((is_remembered && memory->version >= PROTOCOL_DEFAULTS) ||
+        !directory_has_entries(config->directory))
+        return is_remembered;
+    struct founders_maps maps = founders_maps_ask(config);
+    bool does_agree = is_remembered && maps.count == 0;
+    for (uint32_t i = 0; i < maps.count && !does_agree; i++) {
+        buffer_clear(why);
+        const struct map_contents *map = cluster_map_contents(maps.items[i]);
+        does_agree = agrees(&config->node, memory, map, map->version == 1, why);
+    }
+    founders_maps_deinit(&maps);
+    return does_agree;
+}
+
 bool keyspace_edits_are_allowed(const struct server_config *config, struct buffer *problem) {
     char path[PATH_MAX];
     struct buffer bytes = {0}, why = {0};
-    struct map_contents remembered = {0};
-    uint32_t version = whole_file_read(name_file(config, path), &bytes)
-                           ? decode(buffer_bytes(&bytes), &remembered)
-                           : 0;
+    struct memory memory = {0};
+    if (whole_file_read(name_file(config, path), &bytes))
+        memory.version = decode(buffer_bytes(&bytes), &memory.contents);
     struct cluster_map *map = read_map(config);
-    bool is_first = map == NULL;
-    struct keyspace_list before =
-        list_of(remembered.keyspaces, remembered.keyspace_count, is_first);
-    struct keyspace_list file =
-        list_of(config->node.keyspaces, count_in_force(&config->node, version), is_first);
-    struct keyspace_list cluster = before;
-    if (!is_first) {
-        uint32_t count;
-        const struct keyspace_config *targets =
-            map_target_keyspaces(cluster_map_contents(map), &count);
-        cluster = list_of(targets, count, true);
-    }
-    bool are_allowed = version == 0 || allows_edits(&cluster, &before, &file, is_first, &why);
+    bool are_allowed = map != NULL
+                           ? agrees(&config->node, &memory, cluster_map_contents(map), false, &why)
+                           : agrees_with_founders(config, &memory, &why);
     if (!are_allowed)
-        append_format(problem,
-                      "%.*s. This node starts if you undo the edit, or once its cluster map agrees "
-                      "with the file",
-                      (int)why.size, (const char *)why.data);
-    else if (!is_first && !config->node.omits_keyspaces)
-        warn_of_ignored(&cluster, &file, version != 0);
+        append_format(
+            problem,
+            "%.*s. This node starts if you undo the edit, or once its cluster agrees with "
+            "the file",
+            (int)why.size, (const char *)why.data);
     cluster_map_destroy(map);
-    map_contents_deinit(&remembered);
+    map_contents_deinit(&memory.contents);
     buffer_deinit(&bytes);
     buffer_deinit(&why);
     return are_allowed;

@@ -2,7 +2,8 @@
  *
  * A node remembers the `keyspaces` with which it has last run, in a file beside its store. It
  * refuses to start if they were edited into something that the cluster does not have. An unchanged
- * entry stays valid, however the cluster map moves on.
+ * entry stays valid, however the cluster map moves on. A node that has only the first map also asks
+ * the other founders, if that memory is missing or may be out of date.
  *
  *     cluster version u32, keyspaces (cluster_map_codec.h), check u32
  *

@@ -3,6 +3,7 @@
 
     tests/server/tools/keyspace_edits_test.py build/release/bin/dunlin
 """
+import os
 import re
 import shlex
 import unittest
@@ -62,6 +63,37 @@ class Edits(ClusterTest):
                 self.dunlin(*command[1:], "--address", cluster.address)
             self.restart(cluster, edited)
         self.assertEqual(settings_of(cluster.port)["sessions"]["dw"], "2")
+
+    def test_a_node_without_a_memory_asks_the_other_founders(self):
+        """Release 0.9 leaves no memory."""
+        cluster = self.cluster(3, file_with(DEFAULT, SESSIONS))
+        self.dunlin("cluster", "health", "--wait", "--address", cluster.address)
+        for entries, words in (((DEFAULT, SESSIONS.replace("r: 1, w: 1", "linearizable: true")),
+                                "sessions linearizable=true"), ((DEFAULT,), "has left the file")):
+            os.remove(f"{cluster.data('n1')}/keyspaces")
+            self.assertIn(words, self.refusal(cluster, file_with(*entries)))
+
+    def test_a_node_that_was_down_during_the_command_accepts_the_edited_file(self):
+        cluster = self.cluster(3, file_with(DEFAULT, SESSIONS))
+        self.dunlin("cluster", "health", "--wait", "--address", cluster.address)
+        cluster.stop("n3")
+        self.dunlin("cluster", "keyspace", "sessions", "survives_flush=true", "--now", "--address",
+                    cluster.address)
+        cluster.settings = file_with(DEFAULT, SESSIONS.replace("}", ", survives_flush: true}"))
+        cluster.launch("n3")
+        self.dunlin("cluster", "health", "--wait", "--address", cluster.address)
+
+    def test_another_prefix_under_the_same_name_takes_several_commands(self):
+        cluster = self.cluster(1, file_with(DEFAULT, SESSIONS))
+        edited = file_with(DEFAULT, SESSIONS.replace("s:", "t:"))
+        for _ in range(3):
+            command = shlex.split(re.search("`(.*)`", self.refusal(cluster, edited))[1])
+            self.dunlin(*command[1:], "--address", cluster.address)
+        self.restart(cluster, edited)
+        self.assertEqual(settings_of(cluster.port)["sessions"]["prefix"], "t:")
+        self.assertIn("name of another", self.dunlin("cluster", "keyspace", "default",
+                                                     "name=sessions", "--address", cluster.address,
+                                                     code=1))
 
     def test_an_unchanged_file_stays_valid_however_the_map_moves_on(self):
         cluster = self.cluster(1, file_with(DEFAULT, SESSIONS))
