@@ -21,7 +21,7 @@ void settings_drift_configure(struct node *node, struct bytes own) {
 void settings_drift_renew(struct node *node) {
     struct settings_drift *drift = &node->peers->drift;
     drift->own.size = drift->configured_size;
-    if (drift->own.size > 0 && node->config.omits_scripts)
+    if (drift->own.size > 0 && node->config.omits_scripts && node->peers->protocol.founded != 0)
         setting_list_add(&drift->own, "scripts",
                          bytes_of_text(node->config.runs_scripts ? "true" : "false"));
     for (uint32_t member = 0; members_next(node, &member); member++)
