@@ -195,7 +195,7 @@ bool run_counts_keys(struct run *run) {
     if (told == there)
         return member == NULL || !cluster_allows(member, PROTOCOL_DEFAULTS) ||
                counts_databases(run, member, of_database);
-    run_note_obstacle(run, "the shares of all nodes add up to %llu keys, and there are %llu keys",
+    run_note_obstacle(run, "DBSIZE of all nodes together is %llu, and there are %llu keys",
                       (unsigned long long)told, (unsigned long long)there);
     return false;
 }
