@@ -1,5 +1,6 @@
 /* backup_reader: the keys of a backup, each once, with the values that a read of all its replicas
- * would give. Deleted keys are left out, and so are those that have expired. A counter is its value in digits.
+ * would give. Deleted keys are left out, and so are those that have expired. A counter is its value
+ * in digits.
  *
  * Data and hints of every checkpoint are sorted alike, so one pass merges them. Memory grows with
  * the number of members, and with the tables' indexes.

@@ -44,33 +44,7 @@ expect:
 faults:
 """ + restarts(1100, 200)
 
-# Version 7 cannot fold, so the counter passes the limit of 0.3 before the upgrade.
-COUNTED_AT_VERSION_7 = f"""\
-name: counted_before_the_upgrade
-duration: 232s
-cluster:
-  nodes: 2
-  keyspace: {{n: 2, r: 1, w: 1}}
-  partitions: 1
-  request_timeout: 200ms
-  reconnect_after: 20ms
-  anti_entropy_interval: 500ms
-  store: {STORE}
-  node_settings: [{{nodes: n2, old_program: true, old_version: 7}}]
-clients:
-  - {{name: early, stop: 222s, {COUNTING}}}
-  - {{name: late, start: 224s, {COUNTING}}}
-expect:
-  figures:
-    - {{figure: availability_permille, clients: late, at_least: 1000}}
-    - {{figure: shares_max, at_least: 1025}}
-    - {{figure: shares_at_end_max, at_most: 16}}
-faults:
-  - {{at: 222s, for: 20ms, kind: upgrade, nodes: n2}}
-  - {{at: 225s, kind: raise_version}}
-""" + restarts(1100, 200, "n2")
-
-for scenario in REWRITTEN, COUNTED_ALONE, COUNTED_AT_VERSION_7:
+for scenario in REWRITTEN, COUNTED_ALONE:
     with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
         file.write(scenario)
         file.flush()

@@ -14,7 +14,6 @@ from simulated_runs import SIM, SimulatorTest, sets  # noqa: E402
 # What the files of `dunlin init` say, and why a scenario does not assume it.
 DIFFERENCES = {
     "keyspaces": "the keyspace `cas:` would change the guarantees of a file's keys by their name",
-    "scripts": "`spelling` turns them on where clients send any",
 }
 REGIONS = """duration: 4s
 cluster:

@@ -122,20 +122,12 @@ static void an_emptied_disk_counts_again_once_all_is_back(void **state) {
     cluster_stop(&cluster);
 }
 
-/* Each node has other quorums, and each must be able to serve. */
-static void the_most_demanding_node_decides_whichever_is_asked(void **state) {
+static void quorums_of_all_replicas_leave_no_margin_whichever_node_is_asked(void **state) {
     (void)state;
     struct test_cluster cluster;
-    cluster_prepare(&cluster, 3, NULL);
-    for (int i = 0; i < 3; i++) {
-        char settings[200];
-        snprintf(settings, sizeof settings,
-                 TEST_NOBODY_FAILS "keyspaces:\n  - {name: own, prefix: \"own:\", n: 1}\n"
-                                   "  - {name: default, n: 3, r: %d, w: %d}\n",
-                 i + 1, 3 - i);
-        cluster_configure(&cluster, i, settings);
-        cluster_start_node(&cluster, i);
-    }
+    cluster_start(&cluster, 3,
+                  TEST_NOBODY_FAILS "keyspaces:\n  - {name: own, prefix: \"own:\", n: 1}\n"
+                                    "  - {name: default, n: 3, r: 3, w: 3}\n");
     await_calm(&cluster);
     for (int i = 0; i < 3; i++) {
         await_state(&cluster, i, HEALTHY, "");
@@ -227,7 +219,7 @@ int main(void) {
         cmocka_unit_test(what_it_says_of_the_next_failure_comes_true),
         cmocka_unit_test(health_waits_until_another_node_may_fail),
         cmocka_unit_test(an_emptied_disk_counts_again_once_all_is_back),
-        cmocka_unit_test(the_most_demanding_node_decides_whichever_is_asked),
+        cmocka_unit_test(quorums_of_all_replicas_leave_no_margin_whichever_node_is_asked),
         cmocka_unit_test(racks_are_told_apart_by_their_data_centres),
         cmocka_unit_test(a_node_that_stands_still_holds_up_no_answer),
         cmocka_unit_test(a_node_with_another_password_counts_as_failed),

@@ -60,7 +60,7 @@ static void put_number(struct buffer *to, const char *name, uint64_t number) {
 
 static void put_info(struct buffer *to, const struct fake *fake) {
     char text[TEXT_SIZE];
-    snprintf(text, sizeof text, "# node\r\nformat_peer_protocol:6\r\npartitions:%d\r\n%s",
+    snprintf(text, sizeof text, "# node\r\nformat_peer_protocol:14\r\npartitions:%d\r\n%s",
              PARTITIONS, fake->says);
     put_text(to, text);
 }
@@ -237,7 +237,8 @@ static void each_state_is_told_by_its_name(void **state) {
         {"serves_clients:yes\r\nstore_state:full\r\n", true, STATE_DISK_FULL},
         {"serves_clients:yes\r\nstore_state:failed\r\n", true, STATE_DISK_FAILS},
         {"serves_clients:yes\r\nstore_state:ok\r\nloading:1\r\n", true, STATE_STARTING},
-        {"serves_clients:no\r\nstore_state:ok\r\n", true, STATE_OTHER_SETTINGS},
+        {"serves_clients:no\r\nstore_state:ok\r\nsettings_outvoted:1\r\n", true,
+         STATE_OTHER_SETTINGS},
         {REFUSAL, true, STATE_REFUSES},
         {NULL, true, STATE_SILENT},
         {NULL, false, STATE_DOWN},
