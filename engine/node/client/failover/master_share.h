@@ -3,12 +3,11 @@
  * A plain client asks one node, and must get all keys. A client of Redis Cluster may ask every
  * master and add up, and should get each key once. Too many keys are the lesser harm, so a
  * connection gets the share only on evidence of its own. Its host is none, since both kinds of
- * client may run there.
+ * client may run there. Nor are its keys: those of one page of a scan belong to one master.
  *
  *     the connection                                    SCAN    KEYS, DBSIZE, INFO keyspace
  *     has asked for the slots, and for no key           share   share
- *     has asked for them, and used only own keys        share   all
- *     has used many keys, and only own ones             share   all
+ *     has asked for them, and since used only own keys  share   all
  *     any other                                         all     all
  *
  * Libraries send KEYS and DBSIZE to a single node unless they are told otherwise. So do people, and

@@ -25,7 +25,6 @@ struct master_share {
     uint64_t epoch;  /* how often that has changed */
     bool is_settled; /* Every member is sound or dead, so all name the same masters. */
     struct partition_set own;
-    uint32_t telling_slots; /* so many own ones in a row are no chance */
 };
 
 struct clients {

@@ -126,9 +126,8 @@ struct slot_client {
 /* See master_share.h. */
 struct share_evidence {
     uint64_t epoch;
-    uint64_t slots; /* a filter of those of its keys */
-    bool has_asked, has_strayed;
-    bool has_read_catalogue; /* This outlasts the epoch. */
+    bool has_asked, has_strayed; /* in that epoch */
+    bool has_sent_key, has_read_catalogue;
 };
 
 struct session {
