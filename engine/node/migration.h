@@ -11,9 +11,9 @@
  * The manifest comes last, so a start after a crash completes the migration. The host decides
  * whether a node may start on such a directory (server/daemon/join/old_directory.h).
  *
- *     migration_read_disks(node, saved);
+ *     loss_read_disks(node, saved);
  *     loss_begin(node);
- *     migration_rename_directory(node);
+ *     loss_rename_directory(node);
  *     while (migration_finish(node) != STORE_OK) ...      // in later steps
  */
 #ifndef DUNLIN_NODE_MIGRATION_H
@@ -23,9 +23,6 @@
 
 struct node;
 
-/* `saved` is the record's body, or empty. A directory at version 13 may still have one. */
-void migration_read_disks(struct node *node, struct bytes saved);
-void migration_rename_directory(struct node *node);
 /* STORE_OK once all is on the disk. */
 MUST_USE enum store_status migration_finish(struct node *node);
 

@@ -85,7 +85,7 @@ static void save_converted(struct node *node) {
 }
 
 static void save_protocol(struct node *node) {
-    protocol_use(node, PROTOCOL_FIRST);
+    protocol_use(node, PROTOCOL_FIRST, 0);
     cluster_version_save(node);
 }
 

@@ -24,9 +24,10 @@ bool protocol_admit(struct node *node, uint32_t version) {
     return false;
 }
 
-void protocol_use(struct node *node, uint32_t version) {
+void protocol_use(struct node *node, uint32_t version, uint32_t founded) {
     CHECK(version <= protocol_newest(node));
     node->peers->protocol.in_use = version;
+    node->peers->protocol.founded = founded;
 }
 
 bool protocol_may_be_new_cluster(const struct node *node) {

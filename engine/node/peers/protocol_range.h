@@ -43,8 +43,8 @@ uint32_t protocol_newest(const struct node *node);
 uint32_t protocol_least(const struct node *node);
 /* Whether this program speaks a version that its cluster uses. If not, notes it in `too_new`. */
 MUST_USE bool protocol_admit(struct node *node, uint32_t version);
-/* Sets the version in use. To mark the directory and to announce it is for the caller. */
-void protocol_use(struct node *node, uint32_t version);
+/* Sets both versions. To mark the directory and to announce them is for the caller. */
+void protocol_use(struct node *node, uint32_t version, uint32_t founded);
 /* False once the node knows that its cluster was founded by an earlier release. */
 bool protocol_may_be_new_cluster(const struct node *node);
 /* Tells the version in use on a link that is past its handshake, unless that is done. Closes the

@@ -105,12 +105,19 @@ MUST_USE bool loss_hear_floor(struct node *node, uint32_t member,
 /* At the start, in this order. A record that the node does not have is empty. */
 void loss_load(struct node *node, struct bytes directories);
 void loss_begin(struct node *node);
-/* The directory keeps its claims, and goes by a new id. No peer may hear of that before it is
- * durable, or a power loss would look like the return of another directory. */
+/* For a migration. A copy that was restored below version 13 has the id of its original. So the
+ * directory keeps its claims, and goes by a new id. No peer may hear of that before it is durable,
+ * or a power loss would look like the return of another directory. */
 void loss_rename_directory(struct node *node);
 void loss_stage(struct node *node);
 bool loss_is_unsaved(const struct node *node);
 bool loss_is_durable(const struct node *node);
+
+/* --- disks_record.c */
+
+/* Before loss_begin(). `saved` is the record's body, or empty. A directory at version 13 may still
+ * have one. */
+void loss_read_disks(struct node *node, struct bytes saved);
 
 /* --- loss_votes.c */
 

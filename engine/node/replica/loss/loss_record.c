@@ -43,6 +43,9 @@ void loss_begin(struct node *node) {
 
 void loss_rename_directory(struct node *node) {
     struct holes *holes = &node->replica->loss.holes;
+    holes->is_unsaved = true;
+    if (!node->identity.is_valid || node->replica->loss.starts_restored)
+        return;
     struct directories *known = &holes->directories;
     struct buffer unclaimed = {0};
     buffer_append(&unclaimed, buffer_bytes(&directories_own(known)->unclaimed));
@@ -50,7 +53,6 @@ void loss_rename_directory(struct node *node) {
     directories_own(known)->unclaimed = unclaimed;
     directories_renew(known);
     holes->changes++;
-    holes->is_unsaved = true;
 }
 
 /* --- saving ----------------------------------------------------------------------------------- */
