@@ -234,6 +234,7 @@ add_python_test(harness/programs_test harness/programs/programs_test.py ${sim} V
 add_python_test(harness/program_clients_test harness/programs/programs_test.py ${sim} Clients
                 Examples)
 add_python_test(harness/program_suite_test harness/programs/program_suite_test.py ${sim})
+add_python_test(harness/suite_reading_test harness/programs/suite_reading_test.py ${sim})
 add_python_test(harness/program_tracer_test harness/programs/tracer_test.py ${sim})
 add_python_test(harness/program_libraries_test harness/programs/program_libraries_test.py ${sim})
 add_python_test(harness/program_hooks_test harness/programs/runner_hooks_test.py ${sim})

@@ -40,7 +40,7 @@ label_tests(push
     "harness/check_(metrics|verdicts)" harness/failure_rules_test
     "harness/(console|every_demand|explore_command|faults_happen|large_cluster)_test"
     "harness/(many_restarts|programs|real_cluster_file|shrink|sim_commands)_test"
-    harness/program_tracer_test harness/program_suite_test
+    harness/program_tracer_test harness/program_suite_test harness/suite_reading_test
     "node/(crowd|interleavings|loss_histories|node_chaos|quorum)_test"
     "server/(backup_members_down|backup_missing_data|blocking_faults|blocking_memory)_test"
     server/mixed_sizes_test

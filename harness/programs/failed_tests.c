@@ -1,10 +1,6 @@
 #include "harness/programs/failed_tests.h"
 
-#include "server/text/quoting.h"
-
-#include <ctype.h>
 #include <regex.h>
-#include <stdio.h>
 
 /* The first row that matches counts. Its first group is the name, and its second the reason. */
 static const struct {
@@ -32,11 +28,11 @@ static const struct {
     {.pattern = "^FAIL: ([^ ]+ \\([^ ]+\\))"},
     {.pattern = "^ERROR: ([^ ]+ \\([^ ]+\\))"},
     /* go test, Ginkgo */
-    {.pattern = "^--- FAIL: ([^ ]+)"},
+    {.pattern = "--- FAIL: ([^ ]+) \\([0-9.]+s\\)$"},
+    {.pattern = "^\\{.*\"Action\":\"fail\",.*\"Test\":\"([^\"]+)\""},
     {.pattern = "^\\[F[Aa][Ii][Ll]\\] (.+)"},
-    /* TAP, node --test, Jest, Vitest */
-    {.pattern = "^not ok .*# TODO|^● Console$|^● .* Warning"},
-    {.pattern = "^not ok [0-9]+[ -]+([^#]*[^# ])"},
+    /* node --test, Jest, Vitest */
+    {.pattern = "^● Console$|^● .* Warning"},
     {.pattern = "^✖ (.+) \\([0-9.]+ms\\)$"},
     {.pattern = "^● (.+)"},
     {.pattern = "^FAIL +(.+ > .+)"},
@@ -46,53 +42,27 @@ static const struct {
     {.pattern = "^([^ >].* > .+) FAILED$"},
     {.pattern = "^\\[ERROR\\] ([^ ]+)[ -]+Time elapsed.*<<< "},
 };
-enum { FORM_COUNT = sizeof FORMS / sizeof FORMS[0], ESCAPE = 27 };
+enum { FORM_COUNT = sizeof FORMS / sizeof FORMS[0] };
 
-void failed_test_append(char to[TEST_TEXT_MAX], struct bytes text) {
-    struct buffer line = {0};
-    size_t used = strlen(to);
-    append_one_line(&line, text);
-    if (line.size > 0)
-        (void)snprintf(to + used, TEST_TEXT_MAX - used, "%s%.*s", used > 0 ? " " : "",
-                       (int)line.size, (const char *)line.data);
-    for (used = strlen(to); !is_utf8(bytes_of(to, used));)
-        to[--used] = 0;
-    buffer_deinit(&line);
-}
-
-bool failed_tests_has(const struct failed_tests *tests, const char *name) {
+bool failed_tests_has(const struct failed_tests *tests, const struct failed_test *test) {
     for (uint32_t i = 0; i < tests->count; i++) {
-        if (strcmp(tests->items[i].name, name) == 0)
+        if (tests->items[i].namesakes == test->namesakes &&
+            strcmp(tests->items[i].name, test->name) == 0)
             return true;
     }
     return false;
 }
 
+void failed_tests_put(struct failed_tests *tests, const struct failed_test *test) {
+    if (test->name[0] != 0 && !failed_tests_has(tests, test))
+        *LIST_ADD(tests) = *test;
+}
+
 void failed_tests_add(struct failed_tests *tests, struct bytes name, struct bytes reason) {
     struct failed_test test = {0};
-    failed_test_append(test.name, name);
-    failed_test_append(test.reason, reason);
-    if (test.name[0] != 0 && !failed_tests_has(tests, test.name))
-        *LIST_ADD(tests) = test;
-}
-
-const char *output_line_plain(struct bytes line, struct buffer *to) {
-    bool is_escaped = false;
-    for (size_t i = 0; i < line.size; i++) {
-        is_escaped |= line.data[i] == ESCAPE;
-        if (!is_escaped && (to->size > 0 || !isspace(line.data[i])))
-            buffer_put_u8(to, line.data[i]);
-        is_escaped &= !isalpha(line.data[i]);
-    }
-    while (to->size > 0 && isspace(to->data[to->size - 1]))
-        to->size--;
-    buffer_put_u8(to, 0);
-    return (const char *)to->data;
-}
-
-static struct bytes group_of(const char *text, regmatch_t match) {
-    return match.rm_so < 0 ? (struct bytes){0}
-                           : bytes_of(text + match.rm_so, (size_t)(match.rm_eo - match.rm_so));
+    test_text_append(test.name, name);
+    test_text_append(test.reason, reason);
+    failed_tests_put(tests, &test);
 }
 
 static bool take_name(struct failed_tests *tests, const char *text) {
@@ -107,9 +77,10 @@ static bool take_name(struct failed_tests *tests, const char *text) {
             continue;
         if (tests->section != SECTION_MOCHA || FORMS[i].within != SECTION_ANY)
             tests->section = FORMS[i].next;
-        failed_test_append(tests->title, group_of(text, groups[1]));
+        test_text_append(tests->title, output_line_group(text, groups[1]));
         if (tests->section != SECTION_TITLE) {
-            failed_tests_add(tests, bytes_of_text(tests->title), group_of(text, groups[2]));
+            failed_tests_add(tests, bytes_of_text(tests->title),
+                             output_line_group(text, groups[2]));
             tests->title[0] = 0;
         }
         return true;
@@ -121,12 +92,18 @@ void failed_tests_hear(struct failed_tests *tests, struct bytes line) {
     static const char *const SIGNS[] = {
         "Error: ", "Error [", "Exception: ", "Expected", "Failed asserting", "_test.go:"};
     struct buffer plain = {0};
-    const char *text = output_line_plain(line, &plain);
-    if (!take_name(tests, text) && tests->count > 0) {
+    struct output_line heard = output_line_of(line, &plain);
+    const char *text = heard.text;
+    struct tap_point point;
+    bool is_point = tap_read(&tests->tap, heard, &point);
+    if (is_point && point.result == TEST_FAILED)
+        failed_tests_add(tests, bytes_of_text(point.name), (struct bytes){0});
+    bool has_name = is_point || (!tests->tap.is_in_yaml && take_name(tests, text));
+    if (!has_name && tests->count > 0) {
         char *reason = tests->items[tests->count - 1].reason;
         for (size_t i = 0; i < sizeof SIGNS / sizeof SIGNS[0] && reason[0] == 0; i++) {
             if (strstr(text, SIGNS[i]) != NULL)
-                failed_test_append(reason, bytes_of_text(text));
+                test_text_append(reason, bytes_of_text(text));
         }
     }
     buffer_deinit(&plain);

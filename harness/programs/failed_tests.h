@@ -1,18 +1,17 @@
 /* failed_tests: the tests that a runner's output names as failed.
  *
  *     failed_tests_hear(&tests, bytes_of_text("--- FAIL: TestLock (0.01s)"));
- *     failed_tests_has(&tests, "TestLock");
+ *     failed_tests_has(&tests, &(struct failed_test){.name = "TestLock"});
  */
 #ifndef DUNLIN_HARNESS_FAILED_TESTS_H
 #define DUNLIN_HARNESS_FAILED_TESTS_H
 
-#include "engine/base/bytes.h"
 #include "engine/base/list.h"
-
-enum { TEST_TEXT_MAX = 300 };
+#include "harness/programs/tap_reader.h"
 
 struct failed_test {
     char name[TEST_TEXT_MAX], reason[TEST_TEXT_MAX]; /* printable; the reason may be empty */
+    uint32_t namesakes; /* How many tests of the same name have run before this one. */
 };
 
 /* Several runners number their failures alike, so a heading tells which one is speaking. */
@@ -31,17 +30,14 @@ struct failed_tests {
     uint32_t count, capacity;
     enum output_section section;
     char title[TEST_TEXT_MAX]; /* mocha spreads a name over several lines */
+    struct tap_reader tap;
 };
 
-/* Returns the line without colours and outer blanks, as a string in `to`. */
-const char *output_line_plain(struct bytes line, struct buffer *to);
-/* Appends to a name or a reason as much printable text as fits. */
-void failed_test_append(char to[TEST_TEXT_MAX], struct bytes text);
-
 void failed_tests_hear(struct failed_tests *tests, struct bytes line);
-/* Does nothing if the name is there already. */
+/* Both do nothing if the test is there already. The second is for the first test of its name. */
+void failed_tests_put(struct failed_tests *tests, const struct failed_test *test);
 void failed_tests_add(struct failed_tests *tests, struct bytes name, struct bytes reason);
-bool failed_tests_has(const struct failed_tests *tests, const char *name);
+bool failed_tests_has(const struct failed_tests *tests, const struct failed_test *test);
 /* For a child's answer to its parent. */
 void failed_tests_encode(const struct failed_tests *tests, struct buffer *to);
 void failed_tests_decode(struct failed_tests *tests, struct reader *from);

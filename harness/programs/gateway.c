@@ -79,6 +79,7 @@ static void forget(struct program_client *client, uint32_t place) {
     buffer_deinit(&connection->unsent);
     buffer_deinit(&connection->queued.key);
     buffer_deinit(&connection->probed_keys);
+    buffer_deinit(&connection->tracking);
     written_keys_deinit(&connection->written);
     memmove(connection, connection + 1, (--client->connections.count - place) * sizeof *connection);
 }
@@ -117,15 +118,38 @@ static bool uses_channels(const struct command *command) {
     return command != NULL && command->group != NULL && strcmp(command->group, "pubsub") == 0;
 }
 
+/* In RESP2, a list may begin with the word "message" too. Only a subscriber gets no lists. */
+static enum push_kind push_kind_of(const struct program_connection *connection,
+                                   struct bytes reply) {
+    if (bytes_start_with(reply, bytes_of_text(">")))
+        return reply_push_kind(reply);
+    enum push_kind kind = connection->has_used_channels ? reply_push_kind(reply) : PUSH_NONE;
+    return kind != PUSH_MESSAGE || connection->has_channels || connection->has_shard_channels
+               ? kind
+               : PUSH_NONE;
+}
+
 /* An event answers no command, and neither does the confirmation of a command's second channel. */
 static bool is_unasked(const struct program_connection *connection, struct bytes reply) {
-    enum push_kind kind =
-        connection->has_used_channels || bytes_start_with(reply, bytes_of_text(">"))
-            ? reply_push_kind(reply)
-            : PUSH_NONE;
+    const struct command *command = connection->first != NULL ? connection->first->command : NULL;
+    enum push_kind kind = push_kind_of(connection, reply);
     return kind == PUSH_MESSAGE ||
            (kind == PUSH_CONFIRMATION &&
-            (connection->first == NULL || !uses_channels(connection->first->command)));
+            (command == NULL ||
+             !text_equal_ignoring_case(reply_confirmation(reply).command, command->name)));
+}
+
+/* A subscriber that speaks RESP3 gets lists as well, and its messages have a type of their own. */
+static void follow_subscriptions(struct program_connection *connection, struct bytes reply) {
+    if (bytes_equal(reply, bytes_of_text("+RESET\r\n")))
+        connection->has_channels = connection->has_shard_channels = false;
+    if (reply.data[0] != '*' || push_kind_of(connection, reply) != PUSH_CONFIRMATION)
+        return;
+    struct confirmation told = reply_confirmation(reply);
+    bool is_of_shard = text_equal_ignoring_case(told.command, "SSUBSCRIBE") ||
+                       text_equal_ignoring_case(told.command, "SUNSUBSCRIBE");
+    *(is_of_shard ? &connection->has_shard_channels : &connection->has_channels) =
+        told.has_subscriptions;
 }
 
 static void hand_over(struct program_client *client, const struct program_connection *connection,
@@ -180,17 +204,24 @@ static bool is_in_lost_transaction(const struct program_connection *connection) 
 /* False if no further reply can be taken now. */
 static bool take_probed_reply(struct program_client *client, struct program_connection *connection,
                               struct reader *input) {
-    struct buffer reply = {0};
-    if (!probe_has_replies(connection->first, *input))
-        return false;
-    const char *loss = probe_reply(client, connection, input, &reply);
-    if (loss != NULL)
-        connection->breaks_at = programs_now(client->all);
-    else if (!is_in_lost_transaction(connection))
-        hand_over(client, connection, buffer_bytes(&reply));
-    sent_end(client, connection, buffer_bytes(&reply), loss);
+    struct buffer replies = {0}, pushes = {0}, reply = {0};
+    bool goes_on = probe_sort_replies(connection, input, &replies, &pushes);
+    if (goes_on) {
+        struct reader sorted = reader_of(buffer_bytes(&replies));
+        const char *loss = probe_reply(client, connection, &sorted, &reply);
+        goes_on = loss == NULL;
+        if (loss != NULL)
+            connection->breaks_at = programs_now(client->all);
+        else if (!is_in_lost_transaction(connection))
+            hand_over(client, connection, buffer_bytes(&reply));
+        sent_end(client, connection, buffer_bytes(&reply), loss);
+    }
+    for (struct reader left = reader_of(buffer_bytes(&pushes)); goes_on && left.left > 0;)
+        hand_over(client, connection, reply_take(&left));
+    buffer_deinit(&replies);
+    buffer_deinit(&pushes);
     buffer_deinit(&reply);
-    return loss == NULL;
+    return goes_on;
 }
 
 /* Passes whole replies on to the program. False if the node has sent something else. */
@@ -200,6 +231,7 @@ static bool take_replies(struct program_client *client, struct program_connectio
     enum reply_state state;
     size_t size;
     while ((state = reply_measure(bytes_of(left.data, left.left), &size)) == REPLY_WHOLE) {
+        follow_subscriptions(connection, bytes_of(left.data, size));
         if (is_unasked(connection, bytes_of(left.data, size))) {
             hand_over(client, connection, reader_take(&left, size));
             continue;
@@ -231,7 +263,8 @@ static uint64_t server_due(const struct program_client *client) {
     bool is_awaited = server->phase != SERVER_READY;
     for (uint32_t i = 0; i < client->connections.count; i++) {
         const struct program_connection *connection = &client->connections.items[i];
-        is_awaited |= connection->first != NULL || connection->has_used_channels;
+        is_awaited |= connection->first != NULL || connection->has_used_channels ||
+                      connection->tracking_commands > 0;
     }
     return max_u64(server->busy_until,
                    min_u64(server->input_at, is_awaited ? server->wakes_at : NO_TIME));

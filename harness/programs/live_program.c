@@ -387,6 +387,10 @@ static void run_until_asleep(struct live_program *live, uint64_t now) {
     }
 }
 
+void live_program_expect_results(struct live_program *live, bool is_in_output) {
+    live->output.has_results = is_in_output;
+}
+
 void live_program_turn(struct live_program *live, uint64_t now) {
     if (live->phase == LIVE_OVER)
         return;

@@ -36,6 +36,8 @@ struct live_program *live_program_start(const struct live_setup *setup);
 void live_program_end(struct live_program *live);
 /* In virtual time, the process runs until it waits. */
 void live_program_turn(struct live_program *live, uint64_t now);
+/* Says whether the results of tests are read from the output (program_output.h). */
+void live_program_expect_results(struct live_program *live, bool is_in_output);
 void live_program_pause(struct live_program *live, bool is_paused);
 /* Takes over a socket that is connected to the process, and returns the connection's number. */
 uint64_t live_program_adopt(struct live_program *live, int socket);

@@ -78,8 +78,24 @@ static void put_keys(const struct programs *all, const struct call *call, struct
     }
 }
 
+static void follow_tracking(struct program_connection *connection, const struct call *call) {
+    bool sets = strcmp(call->command->name, "CLIENT TRACKING") == 0 && call->count > 2;
+    if (call->command->place == PLACE_OF_RESET ||
+        (sets && text_equal_ignoring_case(call->words[2], "OFF"))) {
+        buffer_clear(&connection->tracking);
+        connection->tracking_commands = 0;
+        connection->tracks_prefixes = false;
+    } else if (sets) {
+        for (uint32_t i = 3; i < call->count && connection->tracking_commands == 0; i++)
+            connection->tracks_prefixes |= text_equal_ignoring_case(call->words[i], "BCAST");
+        reply_put_command(&connection->tracking, call->words, call->count);
+        connection->tracking_commands++;
+    }
+}
+
 static void follow_server(const struct programs *all, struct program_connection *connection,
                           const struct call *call) {
+    follow_tracking(connection, call);
     connection->probes_script |= (call->command->flags & COMMAND_SCRIPT) != 0;
     if (call->command->flags & COMMAND_WRITES)
         written_keys_add_call(&connection->written, call, connection->database);
@@ -142,7 +158,7 @@ static struct key_access *add_access(struct fault_injection *probe,
         (uint32_t)hash_mix(use, is_declared ? key->last_name : connection->written.branch);
     access->id = (struct access_id){shape, count_occurrence(probe, shape)};
     uint64_t first_place = probe->accesses.items[sent->first_access].place;
-    uint64_t test = probe->tests.is_parallel ? 0 : probe->tests.items[access->test].id;
+    uint64_t test = probe->tests.is_unlinked ? 0 : probe->tests.items[access->test].id;
     use = hash_mix(use, is_declared ? test : first_place + connection->written.branch);
     access->place = hash_mix(use, count_occurrence(probe, use));
     access->aim = is_declared ? access->place : first_place;
@@ -203,12 +219,15 @@ static void add_undeclared_accesses(struct fault_injection *probe,
 }
 
 /* A script runs at once, to show which keys it writes. So do its inspections, which no command of
- * another connection may overtake. */
+ * another connection may overtake.
+ *
+ * The server would track the keys that an inspection reads, and later invalidate them. So tracking
+ * is off meanwhile, which does not make the server forget the keys that the program has read. */
 static void inspect_on_server(struct program_client *client,
                               struct program_connection *connection) {
     struct fault_injection *probe = client->all->options.probe;
     struct private_server *server = client->all->server;
-    const struct sent_command *sent = connection->last;
+    struct sent_command *sent = connection->last;
     buffer_clear(&server->script_calls);
     if (connection->probes_script) {
         gateway_run_at_once(client, connection);
@@ -216,13 +235,19 @@ static void inspect_on_server(struct program_client *client,
                                    buffer_bytes(&server->script_calls));
     }
     add_undeclared_accesses(probe, connection);
+    if (sent->access_count > 0 && !connection->tracks_prefixes)
+        sent->tracking_commands = connection->tracking_commands;
+    if (sent->tracking_commands > 0)
+        text_append(&connection->unsent, "CLIENT TRACKING OFF\r\n");
     for (uint32_t i = 0; i < sent->access_count; i++) {
         const struct probed_key *key =
             id_map_get(&probe->keys, probe->accesses.items[sent->first_access + i].key);
         written_keys_put_inspection(&connection->written, buffer_bytes(&key->name), key->database,
                                     server->has_inspection_script || i > 0, &connection->unsent);
     }
-    if (connection->probes_script)
+    if (sent->tracking_commands > 0)
+        buffer_append(&connection->unsent, buffer_bytes(&connection->tracking));
+    if (connection->probes_script || sent->tracking_commands > 0)
         gateway_run_at_once(client, connection);
 }
 

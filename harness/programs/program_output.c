@@ -33,7 +33,7 @@ void program_output_read(struct program_output *output, struct program_recording
         output->pipe = -1;
     }
     unwritten->size += size > 0 ? (size_t)size : 0;
-    if (output->written < HEAD_BYTES) {
+    if (output->written < (output->has_results ? RESULTS_OUTPUT_MEBIBYTES << 20 : HEAD_BYTES)) {
         write_lines(output, recording, false);
     } else if (unwritten->size > TAIL_BYTES) {
         output->skipped += unwritten->size - TAIL_BYTES;

@@ -9,10 +9,13 @@
 
 #include "harness/programs/program_recording.h"
 
+enum { RESULTS_OUTPUT_MEBIBYTES = 16 };
+
 struct program_output {
     int pipe; /* does not block; -1: closed */
     struct buffer unwritten;
     uint64_t written, skipped; /* bytes */
+    bool has_results; /* Whether tests are judged by this output, so that more of it is kept. */
 };
 
 void program_output_read(struct program_output *output, struct program_recording *recording);

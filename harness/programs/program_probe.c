@@ -72,7 +72,7 @@ void probe_follow_tests(struct programs *programs) {
         const struct test_section *test = &probe->tests.items[i];
         probe->is_stopped |= test->id == probe->last_test && test->result != TEST_UNFINISHED;
         probe->is_stopped |= probe->last_test != 0 && test->result == TEST_FAILED &&
-                             !failed_tests_has(probe->excluded, test->test.name);
+                             !failed_tests_has(probe->excluded, &test->test);
         probe->is_stopped |=
             probe->stops_if_refused && test->has_refusal && test->result == TEST_FAILED;
     }
@@ -80,11 +80,29 @@ void probe_follow_tests(struct programs *programs) {
         probe->ends_at = programs_now(programs);
 }
 
-bool probe_has_replies(const struct sent_command *sent, struct reader input) {
-    for (uint32_t i = 0; (sent->flags & COMMAND_WRITES) && i <= sent->access_count && !input.failed;
+/* No inspection is answered with what looks like a message or a confirmation. */
+static struct bytes take_own_reply(struct reader *input, struct buffer *pushes) {
+    struct bytes reply = reply_take(input);
+    for (; !input->failed && reply_push_kind(reply) != PUSH_NONE; reply = reply_take(input))
+        buffer_append(pushes, reply);
+    return reply;
+}
+
+bool probe_sort_replies(const struct program_connection *connection, struct reader *input,
+                        struct buffer *replies, struct buffer *pushes) {
+    const struct sent_command *sent = connection->first;
+    struct reader left = *input;
+    buffer_append(replies, reply_take(&left));
+    if (sent->tracking_commands > 0)
+        (void)take_own_reply(&left, pushes);
+    for (uint32_t i = 0; (sent->flags & COMMAND_WRITES) && i < sent->access_count && !left.failed;
          i++)
-        (void)reply_take(&input);
-    return !input.failed;
+        buffer_append(replies, take_own_reply(&left, pushes));
+    for (uint32_t i = 0; i < sent->tracking_commands; i++)
+        (void)take_own_reply(&left, pushes);
+    if (!left.failed)
+        *input = left;
+    return !left.failed;
 }
 
 static struct key_content unless_expired(struct key_content state, uint64_t now) {

@@ -320,6 +320,10 @@ static void take_turn(struct program_client *client, uint64_t now) {
     } else if (client->phase == PROGRAM_WAITS) {
         start_process(client);
     }
+    const struct fault_injection *probe = all->options.probe;
+    if (client->live != NULL && probe != NULL)
+        live_program_expect_results(client->live,
+                                    !probe->tests.is_reported || probe->tests.is_unlinked);
     if (client->live != NULL)
         live_program_turn(client->live, now);
     probe_follow_tests(all);

@@ -27,6 +27,7 @@ struct sent_command {
     uint32_t event; /* Index into log.events, plus 1; 0 if not logged. */
     bool has_met_triggers;
     uint32_t first_access, access_count; /* among those of the probe */
+    uint32_t tracking_commands; /* How many turn tracking on again behind its inspections. */
 };
 
 /* gateway.c has the table of transitions. */
@@ -52,7 +53,8 @@ struct program_connection {
     uint8_t database, database_before_multi;
     enum { REPLIES_ON, REPLIES_SKIP_NEXT, REPLIES_OFF } replies; /* as CLIENT REPLY has set */
     bool is_in_multi, has_used_channels;
-    struct sent_command queued; /* all since MULTI, as one */
+    bool has_channels, has_shard_channels; /* as the latest confirmations have counted them */
+    struct sent_command queued;            /* all since MULTI, as one */
     uint64_t breaks_at;
     bool is_garbled, is_closed_by_program; /* the program can do both in any phase */
     bool is_closed_by_server;
@@ -63,6 +65,9 @@ struct program_connection {
     struct written_keys written;
     uint64_t probed_digest;
     bool probes_script, speaks_resp3;
+    struct buffer tracking; /* Each CLIENT TRACKING ON since tracking was last off. */
+    uint32_t tracking_commands;
+    bool tracks_prefixes; /* Whether the first of them has BCAST, so that reads do not matter. */
     bool is_cut; /* the connection will break at its last command, so no later one goes out */
 };
 
@@ -174,8 +179,11 @@ void probe_follow_tests(struct programs *programs);
 /* The connection's last command has just been put into `unsent`, from `begin` on. */
 void probe_request(struct program_client *client, struct program_connection *connection,
                    const struct call *call, size_t begin);
-/* Whether the input has the command's reply, and those to the probe's own commands behind it. */
-bool probe_has_replies(const struct sent_command *sent, struct reader input);
+/* Takes the reply to the first command, and those to the probe's own commands behind it. `replies`
+ * gets the first and the inspections, and `pushes` what has come between them. False, and nothing
+ * is taken, if some are still missing. */
+bool probe_sort_replies(const struct program_connection *connection, struct reader *input,
+                        struct buffer *replies, struct buffer *pushes);
 /* Takes those replies, and fills `reply`. Returns why the program gets no reply, or null. */
 const char *probe_reply(struct program_client *client, const struct program_connection *connection,
                         struct reader *input, struct buffer *reply);

@@ -132,16 +132,28 @@ void reply_readdress(struct bytes reply, const struct scenario_cluster *cluster,
 enum push_kind reply_push_kind(struct bytes reply) {
     struct reader reader = reader_of(reply);
     struct reply_part head, first;
+    enum push_kind other = bytes_start_with(reply, bytes_of_text(">")) ? PUSH_MESSAGE : PUSH_NONE;
     if (reply_take_part(&reader, &head) != REPLY_WHOLE ||
         reply_take_part(&reader, &first) != REPLY_WHOLE)
-        return PUSH_NONE;
+        return other;
     if (is_word(&first, "message") || is_word(&first, "pmessage") || is_word(&first, "smessage") ||
         is_word(&first, "invalidate"))
         return PUSH_MESSAGE;
     bool confirms = is_word(&first, "subscribe") || is_word(&first, "psubscribe") ||
                     is_word(&first, "unsubscribe") || is_word(&first, "punsubscribe") ||
                     is_word(&first, "ssubscribe") || is_word(&first, "sunsubscribe");
-    return confirms ? PUSH_CONFIRMATION : PUSH_NONE;
+    (void)reply_take(&reader);
+    return confirms && reader_u8(&reader) == ':' ? PUSH_CONFIRMATION : other;
+}
+
+struct confirmation reply_confirmation(struct bytes reply) {
+    struct reader reader = reader_of(reply);
+    struct reply_part parts[4];
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+        if (reply_take_part(&reader, &parts[i]) != REPLY_WHOLE)
+            return (struct confirmation){0};
+    }
+    return (struct confirmation){parts[1].text, !is_word(&parts[3], "0")};
 }
 
 /* The node whose name and client port the text begins with, with this between them. Returns their

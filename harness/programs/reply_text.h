@@ -25,7 +25,13 @@ void reply_readdress_words(struct bytes words, const struct scenario_cluster *cl
                            const uint16_t *ports, struct buffer *to);
 
 enum push_kind { PUSH_NONE, PUSH_MESSAGE, PUSH_CONFIRMATION };
-/* Classifies what a connection with subscriptions receives. */
+/* Classifies what a connection with subscriptions receives. Any other RESP3 push is a message. */
 enum push_kind reply_push_kind(struct bytes reply);
+
+struct confirmation {
+    struct bytes command;
+    bool has_subscriptions; /* Whether any are left. Shard channels are counted apart. */
+};
+struct confirmation reply_confirmation(struct bytes reply);
 
 #endif

@@ -38,7 +38,7 @@ bool test_pace_follow(struct test_pace *pace, struct test_timeline *tests) {
             break;
         pace->finished += test->result == TEST_PASSED || test->result == TEST_FAILED;
     }
-    bool is_due = pace->slice != 0 && pace->startup != 0 && !tests->is_parallel &&
+    bool is_due = pace->slice != 0 && pace->startup != 0 && !tests->is_unlinked &&
                   now - pace->began > pace->startup + pace->slice;
     if (pace->stop_file != NULL) {
         pace->is_cut |= is_due && !pace->is_cut && tests->has_hook &&

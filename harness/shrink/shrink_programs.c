@@ -98,7 +98,7 @@ static bool fails_same_tests(const struct search *search) {
     if (search->first_tests.count == 0)
         return strcmp(search->result.violation.detail, wanted->detail) == 0;
     for (uint32_t i = 0; i < search->tests.count; i++) {
-        if (!failed_tests_has(&search->first_tests, search->tests.items[i].name))
+        if (!failed_tests_has(&search->first_tests, &search->tests.items[i]))
             return false;
     }
     return search->tests.count > 0;

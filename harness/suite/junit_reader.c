@@ -1,5 +1,8 @@
 #include "harness/suite/junit_reader.h"
 
+#include "engine/base/hash.h"
+#include "engine/base/id_map.h"
+#include "harness/scenario/name_set.h"
 #include "server/text/quoting.h"
 
 #include <errno.h>
@@ -8,7 +11,8 @@
 
 struct junit_reader {
     struct failed_tests *tests;
-    struct buffer name;
+    struct failed_test test; /* This has no name between two <testcase> elements. */
+    struct id_map seen;
     uint32_t cases, skips;
 };
 
@@ -18,20 +22,38 @@ static const char *attribute(const char **attributes, const char *name) {
     return *attributes != NULL ? attributes[1] : "";
 }
 
+static void name_test(struct junit_reader *reader, const char *class, const char *name) {
+    struct failed_test *test = &reader->test;
+    *test = (struct failed_test){0};
+    test_text_append(test->name, bytes_of_text(class));
+    test_text_append(test->name,
+                     bytes_of_text(class[0] != 0 || name[0] != 0 ? name : "a test without a name"));
+    uint64_t id = hash64(bytes_of_text(test->name));
+    while (id_map_get(&reader->seen, hash_mix(id, test->namesakes)) != NULL)
+        test->namesakes++;
+    id_map_put(&reader->seen, hash_mix(id, test->namesakes), reader);
+}
+
+/* Maven calls a failure flaky if a retry passes, but a test is judged by its first attempt. */
 static void begin_element(void *context, const char *element, const char **attributes) {
     struct junit_reader *reader = context;
     if (strcmp(element, "testcase") == 0) {
-        const char *class = attribute(attributes, "classname");
         reader->cases++;
-        buffer_clear(&reader->name);
-        append_format(&reader->name, "%s%s%s", class, class[0] != 0 ? " " : "",
-                      attribute(attributes, "name"));
+        name_test(reader, attribute(attributes, "classname"), attribute(attributes, "name"));
     } else if (strcmp(element, "skipped") == 0) {
         reader->skips += reader->skips < reader->cases;
-    } else if (strcmp(element, "failure") == 0 || strcmp(element, "error") == 0) {
-        failed_tests_add(reader->tests, buffer_bytes(&reader->name),
-                         bytes_of_text(attribute(attributes, "message")));
+    } else if (name_set_has_term("failure error flakyFailure flakyError", element)) {
+        if (reader->test.name[0] == 0)
+            name_test(reader, "", "an error outside the tests");
+        test_text_append(reader->test.reason, bytes_of_text(attribute(attributes, "message")));
+        failed_tests_put(reader->tests, &reader->test);
     }
+}
+
+static void end_element(void *context, const char *element) {
+    struct junit_reader *reader = context;
+    if (strcmp(element, "testcase") == 0)
+        reader->test.name[0] = 0;
 }
 
 const char *junit_read(const char *path, struct failed_tests *tests, uint32_t *run) {
@@ -44,7 +66,7 @@ const char *junit_read(const char *path, struct failed_tests *tests, uint32_t *r
     XML_Parser parser = XML_ParserCreate(NULL);
     CHECK(parser != NULL);
     XML_SetUserData(parser, &reader);
-    XML_SetStartElementHandler(parser, begin_element);
+    XML_SetElementHandler(parser, begin_element, end_element);
     for (size_t size = sizeof block; size == sizeof block && problem == NULL;) {
         size = fread(block, 1, sizeof block, file);
         if (XML_Parse(parser, block, (int)size, size < sizeof block) != XML_STATUS_OK)
@@ -52,7 +74,7 @@ const char *junit_read(const char *path, struct failed_tests *tests, uint32_t *r
     }
     XML_ParserFree(parser);
     (void)fclose(file);
-    buffer_deinit(&reader.name);
+    id_map_deinit(&reader.seen);
     *run = reader.cases - reader.skips;
     return problem != NULL || reader.cases > 0 ? problem : "it has no <testcase>";
 }

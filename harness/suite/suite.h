@@ -275,6 +275,8 @@ bool suite_run_baseline(struct suite *suite);
 /* Returns the test that has sent this access of the baseline, or null if that is not known. */
 const struct test_section *suite_test_of(const struct suite *suite,
                                          const struct key_access *access);
+/* Whether this access of the baseline may be that of a test which fails without faults. */
+bool suite_may_hide_failure(const struct suite *suite, const struct key_access *access);
 /* Whether a test of this name has run and passed without faults, and none has failed. */
 bool suite_test_passes(const struct suite *suite, const char *name);
 /* Whether --only names one fault. */

@@ -53,7 +53,7 @@ static bool run_in_child(void *context, uint64_t job, struct child *child) {
     buffer_put_bytes(&answer, bytes_of(accesses->items, accesses->count * sizeof *accesses->items));
     buffer_put_u8(&answer, tests->is_reported);
     buffer_put_u8(&answer, tests->has_hook);
-    buffer_put_u8(&answer, tests->is_parallel);
+    buffer_put_u8(&answer, tests->is_unlinked);
     buffer_put_bytes(&answer, bytes_of(tests->items, tests->count * sizeof *tests->items));
     put_last_output(run.trial.log, &answer);
     run.outcome.blames_copies = names_overlay_error(run.trial.log);
@@ -73,7 +73,7 @@ static void take_timeline(struct baseline *baseline, struct reader *answer) {
     tests->count = 0;
     tests->is_reported = reader_u8(answer) != 0;
     tests->has_hook = reader_u8(answer) != 0;
-    tests->is_parallel = reader_u8(answer) != 0;
+    tests->is_unlinked = reader_u8(answer) != 0;
     struct bytes sections = reader_bytes(answer);
     if (baseline->run == 0)
         baseline->failed_first.count = 0;
@@ -81,7 +81,7 @@ static void take_timeline(struct baseline *baseline, struct reader *answer) {
         struct test_section *section = memcpy(LIST_ADD(tests), sections.data + at, sizeof *section);
         if (baseline->run == 0 && section->result == TEST_FAILED)
             *LIST_ADD(&baseline->failed_first) = section->test;
-        else if (failed_tests_has(&baseline->failed_first, section->test.name))
+        else if (failed_tests_has(&baseline->failed_first, &section->test))
             section->result = TEST_FAILED;
     }
 }
@@ -224,11 +224,9 @@ static void exclude_failures(const struct baseline *baseline) {
         suite->is_opaque |= has_failed && baseline->tests[run].count == 0;
         for (uint32_t i = 0; i < baseline->tests[run].count; i++) {
             const struct failed_test *test = &baseline->tests[run].items[i];
-            struct bytes name = bytes_of_text(test->name), reason = bytes_of_text(test->reason);
-            failed_tests_add(failed_tests_has(&baseline->tests[1 - run], test->name) ? &failing
-                                                                                     : &flaky,
-                             name, reason);
-            failed_tests_add(&suite->excluded, name, reason);
+            failed_tests_put(failed_tests_has(&baseline->tests[1 - run], test) ? &failing : &flaky,
+                             test);
+            failed_tests_put(&suite->excluded, test);
         }
     }
     suite->has_failed = failures > 0 || (suite->part.is_partial && suite->excluded.count > 0);
@@ -276,13 +274,15 @@ static bool has_wanted_tests(struct suite *suite) {
 }
 
 static void explain_links(struct suite *suite) {
-    for (uint32_t i = 0; i < suite->tests.count && !suite->tests.is_parallel; i++) {
+    for (uint32_t i = 0; i < suite->tests.count && !suite->tests.is_unlinked; i++) {
         if (suite->tests.items[i].test.name[0] != 0)
             return;
     }
-    if (suite->tests.is_parallel)
-        suite_note(suite, "Note: tests run in parallel, so commands are not linked to tests. The "
-                          "search is quicker if they run one at a time.");
+    if (suite->tests.is_unlinked)
+        suite_note(
+            suite,
+            "Note: tests run in parallel, or their own output hides their results, so "
+            "commands are not linked to tests. The search is quicker if they run one at a time.");
     else if (suite->tests.has_hook)
         suite_note(suite, "Note: the hook was loaded into the runner, but found no tests.");
     else if (!suite->options.has_no_hooks)

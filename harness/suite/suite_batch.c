@@ -71,9 +71,9 @@ static bool all_escape(const struct batch *batch) {
     const struct failed_tests *tests = &batch->run.tests;
     uint32_t fresh = 0;
     for (uint32_t i = 0; i < tests->count; i++) {
-        if (!failed_tests_has(&batch->control.tests, tests->items[i].name))
+        if (!failed_tests_has(&batch->control.tests, &tests->items[i]))
             return false;
-        fresh += !failed_tests_has(&batch->suite->excluded, tests->items[i].name);
+        fresh += !failed_tests_has(&batch->suite->excluded, &tests->items[i]);
     }
     return fresh == batch->hits;
 }

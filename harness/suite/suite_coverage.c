@@ -7,12 +7,28 @@
 const struct test_section *suite_test_of(const struct suite *suite,
                                          const struct key_access *access) {
     const struct test_section *section = &suite->tests.items[access->test];
-    return section->test.name[0] != 0 && !suite->tests.is_parallel ? section : NULL;
+    return section->test.name[0] != 0 && !suite->tests.is_unlinked ? section : NULL;
+}
+
+/* A runner may hold its output back. The commands of several tests then seem to be those of the
+ * first, and the others seem to send none. */
+bool suite_may_hide_failure(const struct suite *suite, const struct key_access *access) {
+    const struct key_access *next = access, *end = suite->baseline.items + suite->baseline.count;
+    if (suite_test_of(suite, access) == NULL)
+        return suite->has_failed || suite->excluded.count > 0;
+    while (next < end && next->test == access->test)
+        next++;
+    uint32_t next_test = next < end ? next->test : suite->tests.count;
+    for (uint32_t i = access->test + 1; i < next_test && !suite->tests.is_reported; i++) {
+        if (suite->tests.items[i].result == TEST_FAILED)
+            return true;
+    }
+    return false;
 }
 
 bool suite_test_passes(const struct suite *suite, const char *name) {
     unsigned results = 0;
-    for (uint32_t i = 0; i < suite->tests.count && !suite->tests.is_parallel; i++) {
+    for (uint32_t i = 0; i < suite->tests.count && !suite->tests.is_unlinked; i++) {
         if (strcmp(suite->tests.items[i].test.name, name) == 0)
             results |= 1U << suite->tests.items[i].result;
     }
@@ -27,8 +43,11 @@ bool suite_tests_fix(const struct suite_options *options) {
  * that send none of the shapes are not counted. */
 void suite_tally_tests(struct suite *suite) {
     const struct key_accesses *run = &suite->baseline;
-    for (uint32_t i = 0; i < suite->excluded.count; i++)
-        suite_add(suite, SET_FAILING_TESTS, hash64(bytes_of_text(suite->excluded.items[i].name)));
+    for (uint32_t i = 0; i < suite->excluded.count; i++) {
+        const struct failed_test *test = &suite->excluded.items[i];
+        suite_add(suite, SET_FAILING_TESTS,
+                  hash_mix(hash64(bytes_of_text(test->name)), test->namesakes));
+    }
     for (uint32_t i = 0, end = 0; i < run->count; i = end) {
         const struct test_section *test = suite_test_of(suite, &run->items[i]);
         uint32_t shapes = 0, judged = 0;

@@ -17,7 +17,8 @@ static const char INHERENT_REMEDY[] = "Turn off the client's resending where a d
 static const char ONE_STEP[] =
     "Write the key and its lifetime in one step: SET with EX, a transaction or a script.";
 
-/* Users' files of known failures hold the causes. */
+/* Users' files of known failures hold the causes. One script may both queue and fetch, so a lost
+ * job has a cause of its own, which a doubled one cannot hide. */
 static const struct {
     const char *title, *cause, *what, *remedy;
 } TEXTS[SUITE_VERDICTS] = {
@@ -37,7 +38,7 @@ static const struct {
     [SUITE_UNJUDGED] = {.title = "could not be judged"},
     [SUITE_SKIPPED] = {.title = "needed no run of their own, after an earlier result"},
     [FINDING_TWICE] =
-        {"an update takes effect twice", "lost_reply",
+        {"an update takes effect twice", "unanswered_write",
          "The write took effect, but its reply was lost. It was sent "
          "again, and it changed the key a second time.",
          "Turn off retries for this command, or give each update an id that a script checks."},
@@ -47,12 +48,12 @@ static const struct {
          "step, and this write changed the key a second time.",
          "Retry only the step that failed, or give each update an id that a script checks."},
     [FINDING_OWN_LOCK] =
-        {"a retry is blocked by its own first attempt", "lost_reply",
+        {"a retry is blocked by its own first attempt", "unanswered_write",
          "The write took the key, but its reply was lost. The program tried again, and acted as if "
          "somebody else held the key.",
          "Store a unique token, and count it as success if a retry finds that token."},
     [FINDING_MISTAKEN] =
-        {"an unanswered write is taken as not done", "lost_reply",
+        {"an unanswered write is taken as not done", "unanswered_write",
          "The suite passes if this request is lost, and fails if only its reply is lost. The "
          "program sees the same error both times, and assumes that nothing was written.",
          "After an error, read the key or undo the write. Do not rely on the reply to a retry."},
@@ -82,7 +83,7 @@ static const struct {
          "took it again. The suite passes with a slightly shorter pause.",
          "Measure how long taking the lock took, and try again if the lease is used up."},
     [FINDING_LOST] =
-        {"a job or other item is lost", "lost_reply",
+        {"a job or other item is lost", "lost_item",
          "The command took an item, and the reply that carried the item was lost. The program "
          "never got that reply, and asking again does not return the same item.",
          "Move each item to a list of the consumer's own, and read that list after every "
@@ -115,11 +116,10 @@ static void append_cause(const struct finding *finding, struct buffer *to) {
                   access->pattern);
 }
 
-/* One script may both queue and fetch, and a doubled job must not hide a lost one. */
 uint64_t finding_identity(const struct finding *finding) {
     struct buffer cause = {0};
     append_cause(finding, &cause);
-    uint64_t identity = hash_mix(hash64(buffer_bytes(&cause)), finding->verdict == FINDING_LOST);
+    uint64_t identity = hash64(buffer_bytes(&cause));
     buffer_deinit(&cause);
     return identity;
 }
@@ -176,6 +176,8 @@ static void append_option(struct buffer *to, const char *before, const char *val
 static void append_demand(const struct suite *suite, const struct finding *finding,
                           struct buffer *to) {
     const struct test_section *own = suite_test_of(suite, finding->experiment.access);
+    if (own != NULL && !suite_test_passes(suite, own->test.name)) /* A namesake fails. */
+        own = NULL;
     if (own != NULL)
         append_option(to, " --test ",
                       suite_test_passes(suite, finding->test.name) ? finding->test.name

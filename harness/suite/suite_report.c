@@ -140,11 +140,24 @@ struct finding_report *suite_find_report(const struct suite *suite, uint64_t ide
     return NULL;
 }
 
+/* The cause lost_reply in a stored entry does not say which of two causes was accepted. One such
+ * entry was written for each finding, so each covers only one. */
+static bool take_ambiguous_entry(struct suite *suite, const char *cause) {
+    const char *subject = cause + strcspn(cause, ":");
+    struct bytes kind = bytes_of(cause, (size_t)(subject - cause));
+    char line[SUITE_TEXT_MAX];
+    (void)snprintf(line, sizeof line, "lost_reply%s", subject);
+    return (bytes_equal(kind, bytes_of_text("lost_item")) ||
+            bytes_equal(kind, bytes_of_text("unanswered_write"))) &&
+           known_failures_take_line(&suite->known, suite->scenario->name, line);
+}
+
 void suite_add_report(struct suite *suite, struct finding_report report) {
     if (suite_find_report(suite, report.identity) != NULL)
         return;
     report.is_known =
-        known_failures_match_line(&suite->known, suite->scenario->name, report.texts[TEXT_CAUSE]);
+        known_failures_match_line(&suite->known, suite->scenario->name, report.texts[TEXT_CAUSE]) ||
+        take_ambiguous_entry(suite, report.texts[TEXT_CAUSE]);
     struct finding_report *place = LIST_ADD(&suite->findings);
     for (; place > suite->findings.items && place[-1].class > report.class; place--)
         *place = place[-1];

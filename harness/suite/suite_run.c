@@ -4,6 +4,7 @@
 #include "engine/base/min_max.h"
 #include "harness/base/output.h"
 #include "harness/programs/preload/time_protocol.h"
+#include "harness/programs/program_output.h"
 #include "harness/programs/tracer/private_files.h"
 #include "harness/suite/junit_reader.h"
 #include "harness/suite/runner_hooks.h"
@@ -62,7 +63,7 @@ static void take_outcome(struct suite_run *run) {
     outcome->flushes_in_tests = run->probe.flushes_in_tests;
 }
 
-/* A fault may end the runner before it writes its file. */
+/* A fault may end the runner before it writes its file. Only an exit code that says so counts. */
 static void read_results(struct suite_run *run, const char *path, uint64_t before,
                          const char *layer) {
     char copy[PATH_MAX];
@@ -72,29 +73,80 @@ static void read_results(struct suite_run *run, const char *path, uint64_t befor
                               ? "the program has not written this file"
                               : junit_read(file, &run->tests, &tests->printed_total);
     tests->printed_passes = tests->printed_skips = 0;
-    if (problem == NULL || run->probe.fault != PROBE_NONE || run->outcome.kind == OUTCOME_REFUSED)
+    if (problem == NULL)
+        return;
+    run->tests.count = 0;
+    if (run->outcome.kind == OUTCOME_REFUSED || run->probe.fault == PROBE_KILL ||
+        (run->probe.fault != PROBE_NONE && run->outcome.kind != OUTCOME_PASSED))
         return;
     run->outcome.kind = OUTCOME_BROKEN;
     (void)snprintf(run->outcome.sentence, sizeof run->outcome.sentence, "--results %s: %s", path,
                    problem);
 }
 
+static void add_unfinished(struct suite_run *run, struct failed_test test) {
+    memcpy(test.reason, UNFINISHED, sizeof UNFINISHED);
+    failed_tests_put(&run->tests, &test);
+}
+
+/* The timeline tells namesakes apart. The rest of the output has reasons, and further failures. */
+static void add_printed_failure(struct suite_run *run, const struct failed_test *printed) {
+    for (uint32_t i = 0; i < run->tests.count; i++) {
+        if (strcmp(run->tests.items[i].name, printed->name) == 0) {
+            memcpy(run->tests.items[i].reason, printed->reason, sizeof printed->reason);
+            return;
+        }
+    }
+    *LIST_ADD(&run->tests) = *printed;
+}
+
+/* If the runner dies, the test that has no result must not hide behind one that fails anyway. */
+static void add_missing_test(struct suite_run *run, const struct suite *suite) {
+    for (uint32_t i = 0; i < suite->tests.count; i++) {
+        const struct test_section *test = &suite->tests.items[i];
+        const struct test_section *now = test_timeline_find(&run->probe.tests, test->id);
+        if (test->result == TEST_PASSED &&
+            (now != NULL ? now->result == TEST_UNFINISHED : suite->selected == NULL)) {
+            add_unfinished(run, test->test);
+            return;
+        }
+    }
+}
+
 /* A run that is stopped early prints no summary, so a hook's reports come before the output. */
-static void name_failures(struct suite_run *run, bool is_parallel) {
+static void name_failures(struct suite_run *run, const struct suite *suite, bool is_unlinked) {
     const struct test_timeline *tests = &run->probe.tests;
     const struct failed_tests *printed = &run->trial.log->failed_tests;
     bool is_reported =
         (tests->is_reported || run->probe.pace.is_cut || run->probe.pace.horizon != 0) &&
-        !is_parallel;
-    for (uint32_t i = 0; !is_reported && i < printed->count; i++)
-        *LIST_ADD(&run->tests) = printed->items[i];
-    for (uint32_t i = 0; is_reported && i < tests->count; i++) {
+        !is_unlinked;
+    for (uint32_t i = 0; !is_unlinked && i < tests->count; i++) {
         const struct test_section *section = &tests->items[i];
-        bool hangs = section->result == TEST_UNFINISHED && !run->probe.is_stopped;
-        if (hangs || section->result == TEST_FAILED)
-            failed_tests_add(&run->tests, bytes_of_text(section->test.name),
-                             bytes_of_text(hangs ? UNFINISHED : section->test.reason));
+        if (section->result == TEST_FAILED)
+            failed_tests_put(&run->tests, &section->test);
+        else if (section->result == TEST_UNFINISHED && !run->probe.is_stopped)
+            add_unfinished(run, section->test);
     }
+    for (uint32_t i = 0; !is_reported && i < printed->count; i++)
+        add_printed_failure(run, &printed->items[i]);
+    if (!is_unlinked && !tests->is_reported && !run->probe.is_stopped &&
+        run->probe.fault != PROBE_NONE && run->probe.fault != PROBE_KILL)
+        add_missing_test(run, suite);
+}
+
+/* Output that was left out may have had results in it. A runner that names no test needs none. */
+static void refuse_gap(struct suite_run *run) {
+    const struct test_timeline *tests = &run->probe.tests;
+    bool is_needed =
+        run->outcome.kind == OUTCOME_FAILED ||
+        (run->outcome.kind == OUTCOME_PASSED && !tests->is_unlinked && tests->count > 1);
+    if (!tests->has_gap || !is_needed || (tests->is_reported && !tests->is_unlinked))
+        return;
+    run->outcome.kind = OUTCOME_BROKEN;
+    (void)snprintf(run->outcome.sentence, sizeof run->outcome.sentence,
+                   "the program prints more than the %d MiB in which results are looked for. Let "
+                   "it log less, or add --results",
+                   RESULTS_OUTPUT_MEBIBYTES);
 }
 
 static void count_tests(struct suite_run *run) {
@@ -185,14 +237,16 @@ void suite_run_begin(struct suite_run *run, const struct suite *suite, uint64_t 
         CHECK(output_directory_make(options.layer));
     }
     run_program(run, suite, seed, options);
-    bool is_parallel =
-        run->probe.fault == PROBE_NONE ? run->probe.tests.is_parallel : suite->tests.is_parallel;
-    for (uint32_t i = 0; is_parallel && i < run->probe.accesses.count; i++)
+    bool is_unlinked =
+        run->probe.fault == PROBE_NONE ? run->probe.tests.is_unlinked : suite->tests.is_unlinked;
+    for (uint32_t i = 0; is_unlinked && i < run->probe.accesses.count; i++)
         run->probe.accesses.items[i].test = 0;
-    if (results != NULL)
+    if (results != NULL) {
         read_results(run, results, before, options.layer);
-    else
-        name_failures(run, is_parallel);
+    } else {
+        name_failures(run, suite, is_unlinked);
+        refuse_gap(run);
+    }
     count_tests(run);
     run->outcome.shares_files = options.layer == NULL || !private_files_were_covered(options.layer);
     if (options.layer == own)
@@ -228,7 +282,7 @@ bool suite_run_may_misplace(const struct suite_run *run, const struct key_access
     const struct test_timeline *tests = &run->probe.tests;
     const struct key_access *hit = suite_run_target(run, access),
                             *end = run->probe.accesses.items + run->probe.accesses.count;
-    if (hit == NULL || tests->is_reported || tests->is_parallel || hit->test + 1 == tests->count ||
+    if (hit == NULL || tests->is_reported || tests->is_unlinked || hit->test + 1 == tests->count ||
         tests->items[hit->test].result == TEST_FAILED)
         return false;
     for (const struct key_access *at = hit; at < end && at->test == hit->test; at++) {
@@ -248,8 +302,7 @@ void suite_run_end(struct suite_run *run) {
 bool suite_run_is_out_of_time(const struct suite_run *run, const struct suite *suite) {
     for (uint32_t i = 0; i < run->tests.count; i++) {
         const struct failed_test *test = &run->tests.items[i];
-        if (!failed_tests_has(&suite->excluded, test->name) &&
-            strcmp(test->reason, UNFINISHED) != 0)
+        if (!failed_tests_has(&suite->excluded, test) && strcmp(test->reason, UNFINISHED) != 0)
             return false;
     }
     return run->outcome.kind == OUTCOME_HUNG;
@@ -258,7 +311,7 @@ bool suite_run_is_out_of_time(const struct suite_run *run, const struct suite *s
 bool suite_run_is_worse(const struct suite_run *run, const struct suite *suite,
                         struct failed_test *test) {
     for (uint32_t i = 0; i < run->tests.count; i++) {
-        if (failed_tests_has(&suite->excluded, run->tests.items[i].name))
+        if (failed_tests_has(&suite->excluded, &run->tests.items[i]))
             continue;
         if (test != NULL)
             *test = run->tests.items[i];

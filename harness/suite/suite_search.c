@@ -253,8 +253,7 @@ static void conclude(struct suite_search *search, struct attempt *attempt,
     struct suite *suite = search->suite;
     bool shows_test = finding->verdict >= SUITE_ESCAPED && finding->verdict <= SUITE_NOTICED_TIME;
     if (finding->verdict < SUITE_UNPLACED && !shows_test &&
-        (suite->has_failed || suite->excluded.count > 0) &&
-        suite_test_of(suite, finding->experiment.access) == NULL)
+        suite_may_hide_failure(suite, finding->experiment.access))
         finding->verdict = SUITE_UNPLACED;
     finish(search, attempt, finding->verdict);
     if (finding->verdict == SUITE_UNJUDGED && suite->counts[SUITE_UNJUDGED] == 1)

@@ -76,15 +76,30 @@ bool known_failures_match(struct known_failures *known, const struct run_report 
     return are_all_covered;
 }
 
+static bool has_line(const struct known_failure *entry, const char *scenario, const char *line) {
+    return strcmp(entry->signature.scenario, scenario) == 0 &&
+           has_failure(&entry->signature, bytes_of_text(line));
+}
+
 bool known_failures_match_line(struct known_failures *known, const char *scenario,
                                const char *line) {
     bool is_covered = false;
     for (uint32_t i = 0; i < known->count; i++) {
-        const struct signature *entry = &known->items[i].signature;
-        if (strcmp(entry->scenario, scenario) == 0 && has_failure(entry, bytes_of_text(line)))
+        if (has_line(&known->items[i], scenario, line))
             is_covered = known->items[i].is_matched = true;
     }
     return is_covered;
+}
+
+bool known_failures_take_line(struct known_failures *known, const char *scenario,
+                              const char *line) {
+    for (uint32_t i = 0; i < known->count; i++) {
+        if (!known->items[i].is_matched && has_line(&known->items[i], scenario, line)) {
+            known->items[i].is_matched = true;
+            return true;
+        }
+    }
+    return false;
 }
 
 bool known_failures_need_faults(const struct known_failures *known,

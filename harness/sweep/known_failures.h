@@ -41,6 +41,8 @@ bool known_failures_match(struct known_failures *known, const struct run_report 
 /* Like known_failures_match(), for one line of a signature. */
 bool known_failures_match_line(struct known_failures *known, const char *scenario,
                                const char *line);
+/* Like known_failures_match_line(), but uses up one entry that has covered nothing yet. */
+bool known_failures_take_line(struct known_failures *known, const char *scenario, const char *line);
 /* Whether the run would be known if it had the right kinds of faults. */
 bool known_failures_need_faults(const struct known_failures *known,
                                 const struct run_report *report);

@@ -89,6 +89,14 @@ function followJest(environment) {
   };
 }
 
+// `node --test` runs each file in a process, and prints their results in order even if they overlap.
+// The processes that a test starts inherit both variables.
+if (process.env.NODE_TEST_CONTEXT && !process.env.DUNLIN_TEST_IN_FILE) {
+  process.env.DUNLIN_TEST_IN_FILE = "1";
+  tell("open");
+  process.on("exit", () => tell("close"));
+}
+
 // Mocha 12 is an ES module, which Module.prototype.load never sees. Its Runner is an EventEmitter,
 // whose constructor calls this function. The Runner of old versions does not call that constructor.
 const init = EventEmitter.init;

@@ -15,6 +15,8 @@ static const struct {
     {"  ● Console\n\033[1m  ● shop › pays\033[22m\r\n  ● shop › pays\n", "shop › pays"},
     {" FAIL  a.test.js > pays\n", "a.test.js > pays"},
     {"not ok 3 - pays\nnot ok 4 - later # TODO\n", "pays"},
+    {"not ok 1 - a \\#b\n  ---\n  error: |-\n    not ok 2 - c\n    ● d\n  ...\n", "a #b"},
+    {"{\"Action\":\"fail\",\"Package\":\"a\",\"Test\":\"TestPay\",\"Elapsed\":0}\n", "TestPay"},
     {"✖ pays (1.5ms)\n✖ failing tests:\n", "pays"},
     {"Failures:\n  1) shop pays\nrspec ./a_spec.rb:4 # shop pays\n", "shop pays"},
     {"  1) Failure:\nShop#test_pays [a.rb:4]:\n", "Shop#test_pays"},
