@@ -21,7 +21,8 @@ list(APPEND TEXTS ${reports}/play/*.js=PLAY_SCRIPT ${reports}/play/play.html=PLA
 list(APPEND TEXTS ${reports}/views/*.js=VIEWS_SCRIPT ${reports}/views/views.css=VIEWS_STYLE
      ${reports}/tour/*.js=TOUR_SCRIPT ${reports}/tour/tour.html=TOUR_PAGE
      ../scenarios/tour/*.yaml=TOUR_SCENARIOS)
-list(APPEND TEXTS suite/hooks/*.py=HOOK_PYTHON suite/hooks/*.rb=HOOK_RUBY
+list(APPEND TEXTS suite/hooks/dunlin_tests.py=HOOK_PYTHON
+     suite/hooks/sitecustomize.py=HOOK_PYTHON_SITE suite/hooks/*.rb=HOOK_RUBY
      suite/hooks/*.js=HOOK_NODE programs/inspect_key.lua=INSPECT_KEY_SCRIPT)
 foreach(name first_scenario own_cluster github_workflow gitlab_job find_commit get_program
         run_scenarios)

@@ -7,7 +7,7 @@
 #include <limits.h>
 #include <stdlib.h>
 
-extern const char HOOK_PYTHON[], HOOK_RUBY[], HOOK_NODE[];
+extern const char HOOK_PYTHON[], HOOK_PYTHON_SITE[], HOOK_RUBY[], HOOK_NODE[];
 
 static bool write_hook(const char *directory, const char *name, const char *source) {
     struct buffer text = {0};
@@ -61,6 +61,7 @@ bool runner_hooks_prepare(const char *directory) {
     extend("GOFLAGS", " ", "-count=1");
     CHECK(setenv("COLUMNS", "200", false) == 0);
     return write_hook(directory, "dunlin_tests.py", HOOK_PYTHON) &&
+           write_hook(directory, "sitecustomize.py", HOOK_PYTHON_SITE) &&
            write_hook(directory, "dunlin_tests.rb", HOOK_RUBY) &&
            write_hook(directory, "dunlin_tests.cjs", HOOK_NODE);
 }

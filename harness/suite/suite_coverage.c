@@ -114,7 +114,7 @@ static void advise(struct suite *suite, const struct suite_coverage *coverage) {
                    coverage->failing_tests, coverage->tests);
     if (suite->counts[SUITE_UNPLACED] > 0)
         suite_note(suite, "  The runner does not say which test sends each command, so all tests "
-                          "must pass. With unittest, add -v.");
+                          "must pass.");
     if (suite->counts[SUITE_RESENT_IN_VAIN] > 0)
         suite_note(suite, "  Some tests fail after any reconnection. --verbose names them.");
     if (suite->counts[SUITE_OUT_OF_TIME] > 0)

@@ -87,7 +87,11 @@ class Runners(ProgramTest):
         self.follows("test_shop.py", PYTHON, sys.executable, "-m", "pytest", "-q")
 
     def test_unittest(self):
-        self.follows("test_shop.py", PYTHON, sys.executable, "-m", "unittest", "-v", whole_runs=6)
+        self.follows("test_shop.py", PYTHON, sys.executable, "-m", "unittest")
+
+    def test_unittest_without_its_hook(self):
+        self.follows("test_shop.py", PYTHON, sys.executable, "-BE", "-m", "unittest", "-v",
+                     whole_runs=6)
 
     def test_rspec(self):
         self.follows("shop.rb", RUBY, "rspec", "shop.rb")
@@ -120,6 +124,7 @@ class Runners(ProgramTest):
                              "NODE_OPTIONS": f"--require={hooks}/dunlin_tests.js"}
         # dunlin-sim keeps the whole characters in 299 bytes of a name, which are 298 bytes here.
         for command in (f"{sys.executable} -m pytest -p dunlin_tests", "rspec shop.rb",
+                        f"{sys.executable} -m unittest",
                         "ruby -rminitest/autorun shop.rb", f"{MODULES}/mocha",
                         f"{MODULES}/jest --config {{}}"):
             begun = subprocess.check_output(f"""rm -f stop begun; : >log; : >skip

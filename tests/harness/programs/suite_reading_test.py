@@ -6,6 +6,7 @@
 import re
 import unittest
 
+from program_runs import shell
 from program_suite_test import SuiteTest, script
 
 LOCKS = "test $(db SET l me NX | grep OK || db SET l me NX) = OK"
@@ -16,8 +17,9 @@ TWINS = ("--only", "twins")
 class Results(SuiteTest):
     def test_a_failing_test_hides_none_with_a_similar_or_the_same_name(self) -> None:
         for first, second in ((r"Cart \#total", r"Cart \#pay"), ("pays", "pays")):
-            text = self.finds(f"echo 'not ok 1 - {first}'; {LOCKS} || printf 'not '; "
-                              f"echo 'ok 2 - {second}'; exit 1", OWN_LOCK, *TWINS)
+            (self.directory / "tests").write_text(shell(f"""echo 'not ok 1 - {first}'
+                {LOCKS} || printf 'not '; echo 'ok 2 - {second}'; exit 1""")[-1])
+            text = self.finds(["bash", "tests"], OWN_LOCK, *TWINS)
             self.sim(*self.rerun_of(text), code=1)
 
     def test_a_hook_and_a_junit_file_tell_namesakes_apart(self) -> None:
@@ -43,6 +45,22 @@ class Results(SuiteTest):
             {LOCKS} || printf 'not '; echo ok 2 b; log; exit 1"""
         self.finds(program % "300K", OWN_LOCK, *TWINS)
         self.assertIn("prints more than", self.search(program % "9M", 6, *TWINS))
+
+    def test_unittest_is_linked_whatever_its_tests_print_and_however_they_fail(self) -> None:
+        (self.directory / "test_a.py").write_text(f"""import os, sitecustomize, unittest
+assert "Loads the hook" not in str(sitecustomize.__doc__)
+class A(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls): raise OSError("no link")
+    def test_never(self): pass
+class B(unittest.TestCase):
+    def test_fails(self): self.fail("wrong sum")
+    def test_locks(self):
+        print("ok", flush=True)
+        with self.subTest(): self.assertFalse(os.system({LOCKS.replace("db", "redis-cli")!r}))
+""")
+        self.assertRegex(self.finds(["python3", "-m", "unittest"], OWN_LOCK, *TWINS),
+                         r"(?s)setUpClass .*no link.*test_fails .*wrong sum.*--test .test_locks")
 
     def test_files_of_node_that_overlap_are_not_linked(self) -> None:
         for name in "ab":
