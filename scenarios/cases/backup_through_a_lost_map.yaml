@@ -4,7 +4,7 @@
 # - may_hide_members(node, &damage)
 # + false
 name: backup_through_a_lost_map
-seed_offset: 948
+seed_offset: 954
 duration: 5399ms
 cluster:
   nodes: 2

@@ -4,7 +4,7 @@
 # proof: harness/judge/ledger/ledger_losses.c
 # - && !holds_deleted(ledger, copy, change)
 name: dot_of_a_delete_without_its_effect
-seed_offset: 849357
+seed_offset: 849502
 cluster:
   nodes: 6
   node_settings:

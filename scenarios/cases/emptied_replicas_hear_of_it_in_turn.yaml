@@ -5,7 +5,7 @@
 # + if ((note.member != known->self && note.member != told->member) ||
 # + !directories_merge(known, &note))
 name: emptied_replicas_hear_of_it_in_turn
-seed_offset: 70263
+seed_offset: 70265
 duration: 3768130us
 cluster:
   nodes: 4

@@ -1,6 +1,7 @@
 # n2 is being replaced, and its disk is too full to pass its hints on. The move must end.
 # proof: mark hints_transferred
 name: full_leaver_keeps_its_hints
+seed_offset: 304752
 duration: 71s
 cluster:
   nodes: 5
@@ -32,6 +33,5 @@ expect:
   figures:
     - {figure: move_milliseconds_max, at_most: 30s}
     - {figure: writes_lost, at_most: 0}
-seed_offset: 100713
 reaches:
   - {figure: writes, at_least: 1}

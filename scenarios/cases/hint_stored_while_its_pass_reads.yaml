@@ -5,7 +5,7 @@
 # - finds_none && !hints_came_during_pass(node, member)
 # + finds_none
 name: hint_stored_while_its_pass_reads
-seed_offset: 19
+seed_offset: 149046
 duration: 6s
 cluster:
   nodes: 4
@@ -23,9 +23,9 @@ disk: {read_latency: {low: 5ms, high: 40ms}}
 clients:
   - {name: a, count: 3, rate: 40, nodes: n1, keys: 1000, distribution: fresh, mix: {set: 1}, stop: 5s}
 faults:
-  - {at: 1200ms, kind: partition, groups: [n1, n4], for: 3800ms}
+  - {at: 1201427us, kind: partition, groups: [n1, n4], for: 2660000us}
   - {at: 2400ms, kind: bit_rot, nodes: "n2 n3", files: table, bits: 5}
-  - {at: 3400ms, kind: bit_rot, nodes: "n2 n3", files: table, bits: 5}
+  - {at: 3402543us, kind: bit_rot, nodes: "n2 n3", files: table, bits: 5}
   - {at: 1900ms, kind: crash, nodes: n1, when: {mark: hint_came_during_empty_pass}}
 expect:
   activity: off

@@ -4,7 +4,7 @@
 # - || only_copy_is_given_up(node))
 # + )
 name: accepted_loss_refuses_repairs
-seed_offset: 18
+seed_offset: 24
 duration: 8s
 converge_within: 90s
 cluster:

@@ -4,7 +4,7 @@
 # - index == ADMISSION_ARRIVALS ? NULL : first_after
 # + true ? NULL : first_after
 name: command_changes_its_line
-seed_offset: 152
+seed_offset: 982102
 duration: 11s
 cluster:
   partitions: 64

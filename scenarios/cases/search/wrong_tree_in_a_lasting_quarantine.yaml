@@ -5,9 +5,9 @@
 # + bool partition_is_damaged(const struct node *, uint32_t); return !partition_is_damaged(node,
 # + partition) && !recount_is_due(node, partition) &&
 name: wrong_tree_in_a_lasting_quarantine
+seed_offset: 430961
 duration: 5s
 converge_within: 195s
-seed_offset: 6
 cluster:
   nodes: 3
   # From version 12 on, no GC watermark rises in such a partition.
@@ -53,11 +53,11 @@ clients:
 operations:
   - {at: 0, client: b1, node: n2, remove: "mh:7"}
   - {at: 40ms, client: b1, node: n2, set: "mh:98", size: 100}
-  - {at: 400ms, client: a1, node: n2, get: "mh:98"}
+  - {at: 291504us, client: a1, node: n2, get: "mh:98"}
   - {at: 1s, client: b1, node: n2, remove: "mh:7"}
   - {at: 4s, client: a1, node: n2, get: "mh:98"}
 faults:
-  - {at: 60ms, kind: disk_snapshot, nodes: n1, for: 10ms}
+  - {at: 1us, kind: disk_snapshot, nodes: n1, for: 10ms}
   - {at: 300ms, kind: bit_rot, nodes: n1, files: table, bits: 4}
   - {at: 3s, kind: wrong_tree, nodes: n1, for: 1500ms}
 expect: {progress_suffices: true, activity: off, marks: [damage_beyond_repair, tree_mismatch]}
