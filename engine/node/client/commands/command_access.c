@@ -177,6 +177,6 @@ void command_acl(struct session *session, const struct call *call, struct buffer
     else if (command_word_is(what, "LIST") || command_word_is(what, "USERS"))
         put_users(session, command_word_is(what, "LIST"), out);
     else
-        resp_put_error(out, "ERR ACL offers WHOAMI, LIST and USERS: users are set in the "
+        resp_put_error(out, "UNSUPPORTED ACL offers WHOAMI, LIST and USERS: users are set in the "
                             "configuration file of the node, which SIGHUP reloads");
 }

@@ -46,8 +46,20 @@ void command_put_arity_error(struct buffer *out, const struct call *call) {
     command_put_wrong_count(out, bytes_of_text(call->command->name));
 }
 
+/* Libraries probe for options of a connection with CLIENT, and go on only after -ERR. */
+static bool is_missing_subcommand(const struct call *call) {
+    static const char *const OF_CLIENT[] = {"PAUSE", "UNPAUSE", "UNBLOCK"};
+    uint32_t place = call->command->place;
+    for (size_t i = 0; place == PLACE_OF_CLIENT && i < sizeof OF_CLIENT / sizeof *OF_CLIENT; i++) {
+        if (command_word_is(call->words[1], OF_CLIENT[i]))
+            return true;
+    }
+    return place == PLACE_OF_CLUSTER || place == PLACE_OF_CONFIG;
+}
+
 void command_put_unknown_subcommand(struct buffer *out, const struct call *call) {
-    resp_open_error(out, "ERR unknown subcommand or wrong number of arguments for '");
+    resp_open_error(out, is_missing_subcommand(call) ? "UNSUPPORTED" : "ERR");
+    text_append(out, " unknown subcommand or wrong number of arguments for '");
     resp_append_clean(out, call->words[1], SHOWN_WORD_BYTES);
     text_append(out, "' of ");
     text_append(out, call->command->name);

@@ -109,7 +109,7 @@ static void clients_can_be_named_and_listed(void **state) {
     assert_non_null(strstr(list, " name= age=7 idle=7 "));
     assert_null(strstr(transcript_reply(&client, "CLIENT INFO\r\n"), "id=3"));
     transcript_says_begin(&client, "CLIENT SETNAME \"a b\"\r\n", "-ERR Client names cannot");
-    transcript_says_begin(&client, "CLIENT PAUSE 1\r\n", "-ERR unknown subcommand");
+    transcript_says_begin(&client, "CLIENT PAUSE 1\r\n", "-UNSUPPORTED unknown subcommand");
     transcript_close(&client);
 }
 
@@ -135,7 +135,7 @@ static void mistakes_in_small_talk_are_told(void **state) {
         {"CLIENT CACHING YES\r\n", "-UNSUPPORTED CLIENT TRACKING is not offered"},
         {"CLIENT FORGET\r\n", "-ERR unknown subcommand"},
         {"AUTH default a b\r\n", "-ERR syntax error"},
-        {"CONFIG FORGET\r\n", "-ERR unknown subcommand"},
+        {"CONFIG FORGET\r\n", "-UNSUPPORTED unknown subcommand"},
         {"DBSIZE LISTED\r\n", "-ERR syntax error"},
         {"COMMAND FORGET\r\n", "-ERR unknown subcommand"},
     };
@@ -299,7 +299,7 @@ static void the_slots_of_a_lone_node_are_one_range(void **state) {
     char id[64];
     (void)snprintf(id, sizeof id, "%.40s", transcript_reply(&client, "CLUSTER MYID\r\n") + 5);
     assert_non_null(strstr(transcript_reply(&client, "CLUSTER NODES\r\n"), id));
-    transcript_says_begin(&client, "CLUSTER MEET x\r\n", "-ERR unknown subcommand");
+    transcript_says_begin(&client, "CLUSTER MEET x\r\n", "-UNSUPPORTED unknown subcommand");
     assert_non_null(
         strstr(transcript_reply(&client, "HELLO 3\r\nCLUSTER SLOTS\r\n"), "\r\n%0\r\n"));
     transcript_close(&client);
@@ -350,8 +350,8 @@ static void programs_are_told_where_copies_lie_and_which_are_complete(void **sta
     transcript_says_begin(&client, "CLUSTER COPIES 0\r\n",
                           "*64\r\n*4\r\n:0\r\n:3\r\n:1\r\n$16\r\n0000000000000abc\r\n"
                           "*4\r\n:1\r\n:3\r\n:1\r\n$0\r\n\r\n");
-    transcript_says_begin(&client, "CLUSTER COPIES 64\r\n", "-ERR unknown subcommand");
-    transcript_says_begin(&client, "CLUSTER COPIES\r\n", "-ERR unknown subcommand");
+    transcript_says_begin(&client, "CLUSTER COPIES 64\r\n", "-UNSUPPORTED unknown subcommand");
+    transcript_says_begin(&client, "CLUSTER COPIES\r\n", "-UNSUPPORTED unknown subcommand");
     transcript_close(&client);
 }
 
