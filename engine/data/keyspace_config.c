@@ -136,17 +136,18 @@ struct keyspace_config keyspace_config_of_locks(void) {
     return with_implied(config);
 }
 
-/* Users' `keys` and SCAN take patterns, so a star is an easy slip. It would match no key. */
-static bool is_no_pattern(const char *prefix, struct setting_problem *problem) {
-    const char *star = prefix == NULL ? NULL : memchr(prefix, '*', strlen(prefix));
+bool keyspace_prefix_is_plain(const struct keyspace_config *config,
+                              struct setting_problem *problem) {
+    struct bytes prefix = config->prefix;
+    const uint8_t *star = prefix.size == 0 ? NULL : memchr(prefix.data, '*', prefix.size);
     if (star == NULL)
         return true;
     problem->key = "prefix";
     text_append(&problem->why, "'");
-    text_append(&problem->why, prefix);
+    buffer_append(&problem->why, prefix);
     text_append(&problem->why, "' is a pattern, but a prefix is the plain beginning of its keys: "
                                "write '");
-    buffer_append(&problem->why, bytes_of(prefix, (size_t)(star - prefix)));
+    buffer_append(&problem->why, bytes_slice(prefix, 0, (size_t)(star - prefix.data)));
     text_append(&problem->why, "'");
     return false;
 }
@@ -154,7 +155,7 @@ static bool is_no_pattern(const char *prefix, struct setting_problem *problem) {
 bool keyspace_config_read(struct keyspace_config *config, const struct keyspace_texts *texts,
                           struct setting_problem *problem) {
     struct keyspace_texts rest = *texts;
-    if (!is_no_pattern(texts->prefix, problem) || !read_replicas(config, texts->n, problem) ||
+    if (!read_replicas(config, texts->n, problem) ||
         !read_quorum(config, "r", &rest.r, &config->r, &config->r_place, problem) ||
         !read_quorum(config, "w", &rest.w, &config->w, &config->w_place, problem))
         return false;

@@ -30,7 +30,7 @@ static uint32_t default_vnodes(const struct scenario *scenario) {
 static void load_keyspace(struct loader *loader, const struct keyspace_texts *texts,
                           struct keyspace_config *to) {
     struct setting_problem problem = {0};
-    if (!keyspace_config_read(to, texts, &problem))
+    if (!keyspace_config_read(to, texts, &problem) || !keyspace_prefix_is_plain(to, &problem))
         loader_refuse_setting(loader, &problem);
 }
 

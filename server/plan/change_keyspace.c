@@ -72,18 +72,25 @@ static const struct keyspace_config *find(const struct map_contents *map, const 
     return found;
 }
 
+/* Takes the problem over. Returns false. */
+static bool tell(struct setting_problem *wrong, struct buffer *problem) {
+    text_append(problem, wrong->key);
+    text_append(problem, ": ");
+    buffer_append(problem, buffer_bytes(&wrong->why));
+    buffer_deinit(&wrong->why);
+    return false;
+}
+
 static bool apply(const struct keyspace_texts *texts, struct keyspace_config *config,
                   struct buffer *problem) {
     struct setting_problem wrong = {0};
     config->key_class = 0; /* the commit gives it */
-    bool is_read = keyspace_config_change(config, texts, &wrong);
-    if (!is_read) {
-        text_append(problem, wrong.key);
-        text_append(problem, ": ");
-        buffer_append(problem, buffer_bytes(&wrong.why));
-    }
-    buffer_deinit(&wrong.why);
-    return is_read;
+    return keyspace_config_change(config, texts, &wrong) || tell(&wrong, problem);
+}
+
+bool change_keyspace_may_add(const struct keyspace_config *keyspace, struct buffer *problem) {
+    struct setting_problem wrong = {0};
+    return keyspace_prefix_is_plain(keyspace, &wrong) || tell(&wrong, problem);
 }
 
 /* The keyspace that has these keys once the plan is carried out. */
@@ -128,6 +135,8 @@ static bool read_new(const struct map_contents *map, const char *name,
     identity.name = bytes_of_text(name);
     if (!apply(&(struct keyspace_texts){.prefix = texts->prefix, .database = texts->database},
                &identity, problem))
+        return false;
+    if (!change_keyspace_may_add(&identity, problem))
         return false;
     struct key_scope scope = keyspace_scope(&identity);
     const struct keyspace_config *parent = find_planned_at(map, scope);

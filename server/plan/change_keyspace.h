@@ -19,6 +19,9 @@ bool change_keyspace_is_setting(const char *word);
 MUST_USE bool change_keyspace_read(const struct map_contents *map, const char *name,
                                    char **settings, int count, struct map_change *change,
                                    struct buffer *problem);
+/* False with a sentence if no cluster may get a keyspace with this prefix. */
+MUST_USE bool change_keyspace_may_add(const struct keyspace_config *keyspace,
+                                      struct buffer *problem);
 /* Whether the planned change is about the keyspace of this name; null as above. */
 bool change_keyspace_concerns(const struct map_contents *map, const struct map_change *change,
                               const char *name);

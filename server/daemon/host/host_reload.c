@@ -84,6 +84,11 @@ void host_reload(struct host *host) {
         if (keys.size > 0)
             log_line(NOTE_WARNING,
                      "these settings have changed, and need a restart: ", buffer_bytes(&keys));
+        if (keys.size > 0 && memmem(keys.data, keys.size, "keyspaces", strlen("keyspaces")) != NULL)
+            log_line(NOTE_WARNING,
+                     "only a command changes keyspaces. Before the restart, run the one that "
+                     "`dunlin serve --check` prints",
+                     (struct bytes){0});
     }
     service_manager_reloaded(host->report.reload_failed, buffer_bytes(&problem));
     buffer_deinit(&problem);

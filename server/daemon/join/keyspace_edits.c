@@ -245,7 +245,30 @@ static bool agrees_with_founders(const struct server_config *config, const struc
     return does_agree;
 }
 
+/* A directory with data may need such an entry to open, because it was founded with it. */
+static bool has_plain_prefixes(const struct server_config *config, struct buffer *problem) {
+    for (uint32_t i = 0; i < config->node.keyspace_count; i++) {
+        struct buffer line = {0};
+        bool is_plain = change_keyspace_may_add(&config->node.keyspaces[i], &line);
+        bool is_refused = !is_plain && !directory_has_entries(config->directory);
+        if (is_refused)
+            append_format(problem, "keyspaces[%u].%.*s", i, (int)line.size,
+                          (const char *)line.data);
+        else if (!is_plain)
+            note_report(
+                NOTE_WARNING,
+                "keyspaces[%u].%.*s in a new keyspace, which `dunlin cluster keyspace` adds", i,
+                (int)line.size, (const char *)line.data);
+        buffer_deinit(&line);
+        if (is_refused)
+            return false;
+    }
+    return true;
+}
+
 bool keyspace_edits_are_allowed(const struct server_config *config, struct buffer *problem) {
+    if (!has_plain_prefixes(config, problem))
+        return false;
     char path[PATH_MAX];
     struct buffer bytes = {0}, why = {0};
     struct memory memory = {0};

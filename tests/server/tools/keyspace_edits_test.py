@@ -6,6 +6,7 @@
 import os
 import re
 import shlex
+import shutil
 import unittest
 
 from real_cluster import ClusterTest, ask, wait_until
@@ -94,6 +95,20 @@ class Edits(ClusterTest):
         self.assertIn("name of another", self.dunlin("cluster", "keyspace", "default",
                                                      "name=sessions", "--address", cluster.address,
                                                      code=1))
+
+    def test_a_star_in_a_prefix_founds_no_cluster_but_stops_none(self):
+        cluster, starred = self.cluster(1), '{name: old, prefix: "s:*"}'
+        cluster.stop("n1")
+        os.remove(f"{cluster.data('n1')}/keyspaces")
+        cluster.settings = file_with(DEFAULT, starred)
+        cluster.launch("n1")
+        cluster.wait()
+        self.assertIn("write 's:' in a new keyspace", cluster.log("n1"))
+        cluster.stop("n1")
+        shutil.rmtree(cluster.data("n1"))
+        cluster.launch("n1")
+        self.assertEqual(cluster.processes["n1"].wait(60), 2)
+        self.assertRegex(cluster.log("n1"), r"keyspaces\[1].prefix: .* write 's:'\n$")
 
     def test_an_unchanged_file_stays_valid_however_the_map_moves_on(self):
         cluster = self.cluster(1, file_with(DEFAULT, SESSIONS))
