@@ -204,8 +204,7 @@ void truth_note_accident(struct history *history, uint32_t node, bool is_in_tabl
 
 void truth_note_spoilt_log(struct history *history, uint32_t node, bool has_receipt, uint64_t now) {
     struct disk *disk = disk_of(history, node);
-    bool is_detected = has_receipt && truth_keeps_receipts(history, node, now);
-    truth_note_accident(history, node, is_detected, now);
+    truth_note_accident(history, node, has_receipt, now);
     disk->fate.may_drop_unsynced = disk->has_spoilt_log = true;
 }
 

@@ -116,10 +116,6 @@ struct node_set truth_blank(const struct history *history) {
     return history->truth.reports->blank;
 }
 
-bool truth_keeps_receipts(const struct history *history, uint32_t node, uint64_t at) {
-    return has_settled(reporter_of(history, node)->disk_able_since, at);
-}
-
 /* An empty disk looks like a new one, except to a member that remembers the former. */
 static bool has_witness(const struct history *history, uint64_t since) {
     for (uint32_t node = 0; node < history->truth.reports->count; node++) {

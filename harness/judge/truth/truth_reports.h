@@ -39,8 +39,6 @@ void truth_note_acceptance(struct history *history, uint32_t node, uint64_t now)
  * an earlier loss. */
 void truth_note_silent_recovery(struct history *history, uint32_t node, uint64_t now);
 
-/* Whether the node's present disk has the cluster version in which a log has a receipt. */
-bool truth_keeps_receipts(const struct history *history, uint32_t node, uint64_t at);
 /* Whether these replicas must still report what they have lost together since that time. */
 bool truth_must_report(const struct history *history, struct node_set replicas, uint64_t since);
 /* Whether one of these nodes has served on an empty disk, with no member left to tell it of its
