@@ -38,10 +38,10 @@ enum walk_purpose {
 struct walk_plan {
     enum walk_purpose purpose;
     struct bytes pattern;
-    uint32_t databases;   /* a bit for each */
-    uint32_t position;    /* Where the walk begins: partition << 8 | leaf. */
-    uint32_t count;       /* about how many keys a page has */
-    uint8_t hidden_types; /* a bit for each enum value_type that is not shown */
+    uint32_t databases;               /* a bit for each */
+    uint32_t position;                /* Where the walk begins: partition << 8 | leaf. */
+    uint32_t count;                   /* about how many keys a page has */
+    uint8_t hidden_types;             /* a bit for each enum value_type that is not shown */
     const struct partition_set *only; /* null: all partitions */
 };
 
