@@ -4,7 +4,7 @@
 # - are_well = link->spell.condition == CONDITION_WELL
 # + are_well = link->spell.condition >= CONDITION_AILING
 name: update_shed_over_a_bad_link
-seed_offset: 1405
+seed_offset: 849102
 duration: 3900ms
 converge_within: 180s
 cluster:
@@ -33,9 +33,9 @@ cluster:
   partitions: 8
   vnodes: 49
   request_timeout: 1243ms
-  hedge_after: 30ms
+  hedge_after: 9000us
   gossip_interval: 85ms
-  suspect_after: 1899ms
+  suspect_after: 569ms
   dead_after: 888ms
   reconnect_after: 124ms
   handoff_interval: 949ms
@@ -70,8 +70,8 @@ network:
     flip: 1/1000
   host_bandwidth: 0
 disk:
-  read_latency: {low: 50us, high: 14ms}
-  write_latency: {low: 10us, high: 19ms}
+  read_latency: {low: 35us, high: 14ms}
+  write_latency: {low: 7us, high: 19ms}
   sync_latency: {low: 500us, high: 21ms}
   after_sync_error: shows
 clients:
@@ -162,7 +162,7 @@ clients:
   key_prefix: "r:f"
   keys: 86
   value_size: 16
-  think_time: {low: 515ms}
+  think_time: {low: 721000us}
   after_changes: 20ms
   mix: {setnx: 1}
 faults:

@@ -15,7 +15,7 @@ NEEDED_BY = {
     "faulty_node": "old_map_out_of_reach",
     "read_misses_lost_copy": "old_disk_that_reaches_nobody",
     "clock_skew": "write_placed_beyond_a_slow_clock",
-    "map_lost": "search/all_logs_lose_the_newest_map",
+    "map_lost": "members_forget_that_a_node_leaves",
     "backup_damaged": "backup_finds_rot_first",
     "backup_without_members": "backup_lacks_an_early_write",
     "near_fault": "drain_follows_a_brief_partition",
