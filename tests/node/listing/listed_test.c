@@ -90,7 +90,7 @@ static uint32_t size_of(struct small_cluster *cluster, uint32_t node) {
 }
 
 static void ask_for_slots(struct small_cluster *cluster, uint32_t node) {
-    assert_non_null(strstr(small_cluster_ask(cluster, node, "CLUSTER", "NODES", NULL), "myself"));
+    assert_non_null(strstr(small_cluster_ask(cluster, node, "CLUSTER", "SLOTS", NULL), "16383"));
 }
 
 /* The connections that wrote the keys have shown themselves to be plain clients. */

@@ -37,9 +37,11 @@ class EveryMaster(ClusterTest):
         with redis.Redis(port=self.nodes.port) as asking, \
                 redis.Redis(port=self.nodes.port) as plain:
             asking.execute_command("CLUSTER SLOTS")
-            share = asking.keys()
+            share = list(asking.scan_iter())
+            self.assertEqual(sorted(asking.keys()), KEYS)
             self.assertLess(len(share), len(KEYS))
             self.assertEqual({plain.get(key) for key in share}, {b"v"})
+            plain.execute_command("CLUSTER NODES")
             self.assertEqual(sorted(plain.scan_iter(count=50)), KEYS)
 
     def test_redis_py_misses_no_key(self):

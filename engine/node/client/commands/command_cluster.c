@@ -275,10 +275,12 @@ static void begin_scrub(struct session *session, struct buffer *out) {
 /* Libraries take a server for a cluster if it answers one of these. */
 static void put_topology(struct session *session, void (*put)(struct session *, struct buffer *),
                          struct buffer *out) {
-    if (slots_are_asked_for(session))
-        put(session, out);
-    else
+    if (!slots_are_asked_for(session)) {
         resp_put_error(out, "ERR This instance has cluster support disabled");
+        return;
+    }
+    session->share_evidence.routes |= put != put_nodes;
+    put(session, out);
 }
 
 void command_cluster(struct session *session, const struct call *call, struct buffer *out) {

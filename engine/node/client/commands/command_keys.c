@@ -13,8 +13,7 @@ void command_keys(struct session *session, const struct call *call) {
                    &(struct walk_plan){.purpose = WALK_KEYS,
                                        .pattern = call->words[1],
                                        .databases = 1U << session->database,
-                                       .count = KEY_WALK_PAGE_KEYS,
-                                       .only = master_share_of(session, SHARE_FOR_ONE_REPLY)});
+                                       .count = KEY_WALK_PAGE_KEYS});
 }
 
 void command_put_found(struct session *session, const struct call *call,
@@ -43,7 +42,7 @@ void command_dbsize(struct session *session, const struct call *call) {
                                            .databases = 1U << session->database,
                                            .pattern = bytes_of_text("*"),
                                            .count = KEY_WALK_PAGE_KEYS,
-                                           .only = master_share_of(session, SHARE_FOR_ONE_REPLY)});
+                                           .only = master_share_of(session, SHARE_FOR_COUNT)});
         return;
     }
     command_put_own_size(session, call, session_open_reply(session, call->slot));

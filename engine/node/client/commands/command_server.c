@@ -145,7 +145,7 @@ void command_info(struct session *session, const struct call *call) {
                                 .pattern = bytes_of_text("*"),
                                 .databases = DATABASES_ALL & ~session->user->denied_databases,
                                 .count = KEY_WALK_PAGE_KEYS,
-                                .only = master_share_of(session, SHARE_FOR_ONE_REPLY)});
+                                .only = master_share_of(session, SHARE_FOR_COUNT)});
         return;
     }
     command_put_own_info(session, call, session_open_reply(session, call->slot));

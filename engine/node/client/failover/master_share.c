@@ -60,7 +60,8 @@ void master_share_note_key(struct session *session, struct bytes key) {
 const struct partition_set *master_share_of(struct session *session, enum share_use use) {
     const struct share_evidence *evidence = &session->share_evidence;
     if (session->database != 0 || !evidence->has_asked || evidence->has_strayed ||
-        evidence->has_read_catalogue || (use == SHARE_FOR_ONE_REPLY && evidence->has_sent_key))
+        evidence->has_read_catalogue ||
+        (use == SHARE_FOR_COUNT ? evidence->has_sent_key : !evidence->routes))
         return NULL;
     master_share_review(session->node);
     const struct master_share *share = node_master_share(session->node);

@@ -1,17 +1,17 @@
-/* master_share: when SCAN, KEYS and DBSIZE show only the slots that this node is the master of.
+/* master_share: when SCAN and DBSIZE show only the slots that this node is the master of.
  *
  * A plain client asks one node, and must get all keys. A client of Redis Cluster may ask every
  * master and add up, and should get each key once. Too many keys are the lesser harm, so a
  * connection gets the share only on evidence of its own. Its host is none, since both kinds of
  * client may run there. Nor are its keys: those of one page of a scan belong to one master.
  *
- *     the connection                                    SCAN    KEYS, DBSIZE, INFO keyspace
+ *     the connection                                    SCAN    DBSIZE, INFO keyspace
  *     has asked for the slots, and for no key           share   share
  *     has asked for them, and since used only own keys  share   all
  *     any other                                         all     all
  *
- * Libraries send KEYS and DBSIZE to a single node unless they are told otherwise. So do people, and
- * asking for the slots does not count after COMMAND, which redis-cli sends at a terminal.
+ * People and monitors look at CLUSTER NODES, so that does not count for SCAN. Nor does any question
+ * count after COMMAND, which redis-cli sends at a terminal. KEYS always has all keys.
  *
  * Shares add up only if the client and all masters go by the same slots. So evidence ends when the
  * slots may have changed, and nobody gets a share while members may disagree about them.
@@ -26,7 +26,7 @@
 struct node;
 struct session;
 
-enum share_use { SHARE_FOR_SCAN, SHARE_FOR_ONE_REPLY };
+enum share_use { SHARE_FOR_SCAN, SHARE_FOR_COUNT };
 
 /* With each heartbeat, so that a change is noticed also when it is undone before the next use. */
 void master_share_review(struct node *node);

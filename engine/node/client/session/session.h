@@ -128,6 +128,7 @@ struct share_evidence {
     uint64_t epoch;
     bool has_asked, has_strayed; /* in that epoch */
     bool has_sent_key, has_read_catalogue;
+    bool routes; /* It has asked in a form that only libraries read. */
 };
 
 struct session {
