@@ -75,6 +75,7 @@ static bool write_config(const struct local_cluster *cluster, uint64_t node, cha
     fprintf(file, "listen: 127.0.0.1:%llu\nlisten_peers: 127.0.0.1:%llu\n",
             (unsigned long long)(cluster->port + node),
             (unsigned long long)(cluster->port + PEER_PORT_DISTANCE + node));
+    fputs("scripts: true\n", file); /* also for a cluster that an earlier release has founded */
     fputs("keyspaces:\n", file);
     if (cluster->is_linearizable)
         fprintf(file, INIT_ALL_LINEARIZABLE, (unsigned)cluster->n);
