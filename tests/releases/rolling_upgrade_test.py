@@ -256,6 +256,24 @@ class FromLastRelease(Programs):
         self.assertIn(f"version {LAST_VERSION}: not every member is ready for {NEW_VERSION}.\n"
                       "n3 does not answer", self.command("cluster", "upgrade", code=3))
 
+    def test_members_that_differ_in_keyspaces_are_not_healthy_and_get_no_raise(self):
+        first, *others = self.make_cluster(3)
+        self.cluster.settings = self.cluster.members()
+        self.start(OLD, OLD, OLD)
+        self.cluster.stop()
+        first.launch(NEW, "keyspaces: [{name: default}, {name: s, prefix: 's:'}]\n" +
+                     self.cluster.settings)
+        until("the first node has started", lambda: first.ask("PING") == "PONG")
+        for node in others:
+            self.launch(node, OLD)
+        self.cluster.await_health(OLD)
+        for node in others:
+            node.stop()
+            self.launch(node, NEW)
+            until(f"{node.name} is ready", lambda: "serves_clients:yes" in node.ask("INFO"))
+        self.assertIn("has other `keyspaces`", self.command("cluster", "status", code=3))
+        self.assertIn("has other `keyspaces`", self.command("cluster", "upgrade", code=1))
+
     def test_the_old_program_refuses_all_that_is_new_and_changes_nothing(self):
         first, second, _ = self.found(NEW, NEW, NEW)
         self.assertEqual(first.ask("SET", "session", "x", "EX", 1000), "OK")

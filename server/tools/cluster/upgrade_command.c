@@ -71,6 +71,34 @@ static void ask_all(struct upgrade *upgrade) {
     cluster_view_take(&upgrade->view, access->addresses, access->count);
 }
 
+static bool have_same_keyspaces(const struct map_contents *left, const struct map_contents *right) {
+    bool are_same = left->keyspace_count == right->keyspace_count;
+    for (uint32_t i = 0; are_same && i < left->keyspace_count; i++) {
+        struct keyspace_config one = left->keyspaces[i], other = right->keyspaces[i];
+        one.new_clusters_only = other.new_clusters_only;
+        are_same = keyspace_compare(&one, &other) == 0 && keyspace_configs_are_equal(&one, &other);
+    }
+    return are_same;
+}
+
+/* The first change of the map would give all members the keyspaces of the node that was asked.
+ * Returns the name of one whose file has others, or null. */
+static const char *find_other_keyspaces(const struct upgrade *upgrade) {
+    const char *name = NULL;
+    for (uint32_t i = 0; name == NULL && i < upgrade->view.node_count; i++) {
+        const struct node_view *node = &upgrade->view.nodes[i];
+        struct change_client member = {
+            .access = &(struct cluster_access){.addresses = {node->address}, .count = 1}};
+        if (upgrade->view.answers[i].kind == NODE_ANSWERED && change_client_read(&member) &&
+            cluster_map_contents(member.map)->version == 1 &&
+            !have_same_keyspaces(cluster_map_contents(upgrade->client.map),
+                                 cluster_map_contents(member.map)))
+            name = node->name;
+        change_client_close(&member);
+    }
+    return name;
+}
+
 static enum outcome check(struct upgrade *upgrade) {
     if (!change_client_read(&upgrade->client))
         return OUTCOME_FAILED;
@@ -93,7 +121,15 @@ static enum outcome check(struct upgrade *upgrade) {
         if (is_obstacle(upgrade, i))
             return OUTCOME_NOT_READY;
     }
-    return OUTCOME_READY;
+    const char *other = upgrade->went_by_files ? find_other_keyspaces(upgrade) : NULL;
+    if (other == NULL)
+        return OUTCOME_READY;
+    char sentence[sizeof upgrade->client.node.problem.sentence];
+    (void)snprintf(sentence, sizeof sentence,
+                   "%s has other `keyspaces` in its file than the node that was asked. Give all "
+                   "members the same, and restart those that you have corrected",
+                   other);
+    return fail(upgrade, sentence);
 }
 
 static enum outcome await_members(struct upgrade *upgrade, const struct cluster_options *options) {

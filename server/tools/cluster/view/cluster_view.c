@@ -306,6 +306,19 @@ static void add_keyspaces(struct cluster_view *view, const redisReply *keyspaces
     }
 }
 
+/* Under the first map each node goes by its file. The nodes themselves compare only the keyspaces
+ * that both have. */
+static void check_keyspace_count(struct cluster_view *view, uint32_t member) {
+    const struct node_answer *answer = &view->answers[member];
+    struct node_view *node = &view->nodes[member];
+    if (node->problem[0] == 0 && map_version(answer) == 1 && map_version(&view->lists) == 1 &&
+        info_number(answer->info, "cluster_version") != 0 &&
+        info_number(view->lists.info, "cluster_version") != 0 &&
+        answer->keyspaces->elements != view->lists.keyspaces->elements)
+        (void)snprintf(node->problem, sizeof node->problem,
+                       "has other `keyspaces` in its file than the node that was asked");
+}
+
 static void take_keyspaces(struct cluster_view *view) {
     const redisReply *keyspaces = view->lists.keyspaces;
     for (uint32_t i = 0; i < keyspaces->elements && i < NODE_KEYSPACES_MAX; i++) {
@@ -321,8 +334,10 @@ static void take_keyspaces(struct cluster_view *view) {
     }
     add_keyspaces(view, keyspaces);
     for (uint32_t i = 0; i < view->node_count; i++) {
-        if (serves(&view->nodes[i]))
-            add_keyspaces(view, view->answers[i].keyspaces);
+        if (!serves(&view->nodes[i]))
+            continue;
+        add_keyspaces(view, view->answers[i].keyspaces);
+        check_keyspace_count(view, i);
     }
 }
 
