@@ -245,12 +245,13 @@ static bool agrees_with_founders(const struct server_config *config, const struc
     return does_agree;
 }
 
-/* A directory with data may need such an entry to open, because it was founded with it. */
+/* A cluster that was founded with such an entry needs it in its members' files. */
 static bool has_plain_prefixes(const struct server_config *config, struct buffer *problem) {
     for (uint32_t i = 0; i < config->node.keyspace_count; i++) {
         struct buffer line = {0};
         bool is_plain = change_keyspace_may_add(&config->node.keyspaces[i], &line);
-        bool is_refused = !is_plain && !directory_has_entries(config->directory);
+        bool is_refused =
+            !is_plain && config->join.count == 0 && !directory_has_entries(config->directory);
         if (is_refused)
             append_format(problem, "keyspaces[%u].%.*s", i, (int)line.size,
                           (const char *)line.data);
