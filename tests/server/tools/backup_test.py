@@ -167,17 +167,25 @@ class Backup(BackupTest):
         self.assertEqual(self.restored(), cluster.contents())
 
     def test_a_table_of_the_same_name_and_size_is_not_taken_for_the_old_one(self):
-        cluster = self.cluster(1, "store: {compression: none}\n")
-        for value in (b"a" * 5000, b"b" * 5000):
+        cluster = self.cluster(1, "store: {compression: none}\nkeyspaces: [{name: default}]\n")
+
+        def save_new_directory(value):
             cluster.kill()
             shutil.rmtree(cluster.data("n1"))
             cluster.launch("n1")
             cluster.wait()
             ask(cluster.port, "SET", "key", value)
             self.create(cluster)
-        first, second = sorted(glob.glob(f"{self.backups}/*/n1/*.table"))
-        self.assertEqual(os.path.basename(first), os.path.basename(second))
-        self.assertEqual(os.path.getsize(first), os.path.getsize(second))
+            table = max(glob.glob(f"{self.backups}/*/n1/*.table"))
+            return os.path.basename(table), os.path.getsize(table)
+
+        def has_saved_a_twin():
+            """A key that comes in the first moments has no subtotal yet, which changes the size."""
+            shutil.rmtree(f"{self.backups}/backup-000002", ignore_errors=True)
+            return save_new_directory(b"b" * 5000) == first
+
+        first = save_new_directory(b"a" * 5000)
+        wait_until(has_saved_a_twin, "two backups have tables of one name and size")
         self.backups += "/backup-000002"
         self.assertEqual(self.restored(), {b"key": [b"b" * 5000]})
 
