@@ -83,8 +83,8 @@ static void a_pattern_as_prefix_is_refused_with_the_right_spelling(void **state)
     for (size_t i = 0; i < sizeof CASES / sizeof CASES[0]; i++) {
         struct keyspace_config config = keyspace_config_default();
         struct setting_problem problem = {0};
-        assert_false(keyspace_config_read(&config, &(struct keyspace_texts){.prefix = CASES[i][0]},
-                                          &problem));
+        config.prefix = bytes_of_text(CASES[i][0]);
+        assert_false(keyspace_prefix_is_plain(&config, &problem));
         buffer_put_u8(&problem.why, 0);
         assert_non_null(strstr((const char *)problem.why.data, CASES[i][1]));
         buffer_deinit(&problem.why);
