@@ -53,11 +53,18 @@ class DataCentres(ClusterTest):
         return [ask_all(self.nodes.ports[name][0], [("CLUSTER", "SLOTS"), words])[1]
                 for name in names]
 
+    def scan_share(self, name):
+        keys, cursor = [], None
+        while cursor != b"0":
+            cursor, page = self.visit([name], "SCAN", cursor or 0, "COUNT", 1000)[0]
+            keys += page
+        return keys
+
     def check_masters(self, asked, expected):
         wait_until(lambda: self.nodes.info(asked)["members_up"] == str(len(self.nodes.processes)),
                    f"{asked} knows who is up")
         self.assertEqual(self.masters(asked), expected)
-        wait_until(lambda: sorted(sum(self.visit(expected, "KEYS", "*"), [])) == KEYS,
+        wait_until(lambda: sorted(sum(map(self.scan_share, expected), [])) == KEYS,
                    "the masters list each key once")
         self.assertEqual(sum(self.visit(expected, "DBSIZE")), len(KEYS))
 
