@@ -87,7 +87,7 @@ class DataCentres(ClusterTest):
         self.assertEqual({self.names[client.get_node_from_key(key).port] for key in KEYS},
                          set(expected))
         self.assertEqual({client.get(key) for key in KEYS}, {b"v"})
-        self.assertEqual(sorted(client.scan_iter()), KEYS)
+        self.assertEqual(set(client.scan_iter()), set(KEYS))
 
     def test_each_data_centre_is_a_whole_cluster_to_its_clients(self):
         self.start(LOCAL)
