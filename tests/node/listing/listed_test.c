@@ -193,6 +193,21 @@ static void a_scan_of_a_share_begins_again_at_another_node(void **state) {
     small_cluster_destroy(cluster);
 }
 
+static void a_scan_of_a_share_begins_again_when_the_slots_have_changed(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create_with_new_clients(NULL);
+    ask_for_slots(cluster, 0);
+    char cursor[24];
+    const char *page = small_cluster_ask(cluster, 0, "SCAN", "0", "COUNT", "1", NULL);
+    (void)snprintf(cursor, sizeof cursor, "%.*s", (int)strcspn(page + 1, ","), page + 1);
+    small_cluster_crash(cluster, 1, KEEP_WRITTEN);
+    small_cluster_run(cluster, duration_of_seconds(20));
+    ask_for_slots(cluster, 0);
+    uint8_t met[KEYS] = {0};
+    assert_int_equal(walk_from(cluster, 0, cursor, NULL, met), KEYS);
+    small_cluster_destroy(cluster);
+}
+
 /* Which nodes CLUSTER SLOTS names first for some slots: a bit for each. */
 static uint32_t masters(struct small_cluster *cluster, uint32_t asked) {
     const char *reply = small_cluster_ask(cluster, asked, "CLUSTER", "SLOTS", NULL);
@@ -274,6 +289,7 @@ int main(void) {
         cmocka_unit_test(the_shares_follow_the_slots_and_old_slots_get_all_keys),
         cmocka_unit_test(the_masters_also_show_what_only_a_node_without_clients_stores),
         cmocka_unit_test(a_scan_of_a_share_begins_again_at_another_node),
+        cmocka_unit_test(a_scan_of_a_share_begins_again_when_the_slots_have_changed),
         cmocka_unit_test(the_masters_are_those_that_live),
         cmocka_unit_test(each_slot_is_listed_once_with_addresses_that_clients_can_use),
         cmocka_unit_test(what_a_node_holds_can_be_asked_for),

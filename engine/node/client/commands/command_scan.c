@@ -126,14 +126,21 @@ static const char *take_options(const struct call *call, struct scan_options *op
     return NULL;
 }
 
-/* A scan of a share goes on only at the master of its cursor's partition. Anywhere else it begins
- * again with all keys, because its client may have no other source for those that it has passed. */
+/* A scan of a share goes on only at the master of its cursor's partition, and by the slots with
+ * which its connection began it. Otherwise it begins again with all keys, because its client may
+ * have no other source for those that it has passed. */
 static const struct partition_set *choose_share(struct session *session, uint64_t *cursor) {
     if (*cursor != 0 && (*cursor & SHARE_CURSOR) == 0)
         return NULL;
     const struct partition_set *share = master_share_of(session, SHARE_FOR_SCAN);
     uint32_t partition = (uint32_t)(*cursor % CLUSTER_CURSORS / MERKLE_LEAVES);
-    if (*cursor == 0 || (share != NULL && partition_set_has(share, partition)))
+    struct share_evidence *evidence = &session->share_evidence;
+    if (*cursor == 0) {
+        evidence->scan_epoch = evidence->epoch;
+        return share;
+    }
+    bool has_same_slots = evidence->scan_epoch == 0 || evidence->scan_epoch == evidence->epoch;
+    if (share != NULL && has_same_slots && partition_set_has(share, partition))
         return share;
     *cursor = 0;
     return NULL;

@@ -126,6 +126,7 @@ struct slot_client {
 /* See master_share.h. */
 struct share_evidence {
     uint64_t epoch;
+    uint64_t scan_epoch;         /* in which its last scan began */
     bool has_asked, has_strayed; /* in that epoch */
     bool has_sent_key, has_read_catalogue;
     bool routes; /* It has asked in a form that only libraries read. */
