@@ -298,6 +298,10 @@ void settings_reset(const struct setting_table *table, void *config) {
     for (uint32_t i = 0; i < table->count; i++) {
         struct buffer why = {0};
         const struct setting_row *row = &table->rows[i];
+        /* A word in place of a part is for the reader of the configuration to translate. */
+        if (row->kind == SETTING_IS_PART && row->besides != NULL &&
+            bytes_equal(bytes_of_text(row->value), bytes_of_text(row->besides)))
+            continue;
         bool good = read_setting(row, bytes_of_text(row->value), config, &why);
         CHECK(good);
     }

@@ -210,7 +210,8 @@ static enum backup_missing why_missing(const struct evidence *evidence, const st
     if (holder->is_owner &&
         !has_member(partition->in_sync.items, partition->in_sync.count, holder->member))
         return MISSING_OUT_OF_SYNC;
-    bool is_durable = writes->dw >= writes->w && writes->place == QUORUM_ANYWHERE;
+    bool is_durable =
+        writes->dw >= writes->w && (writes->place == QUORUM_ANYWHERE || writes->keyspace->dw_is_w);
     bool doubts_hints = timestamp_is_later(statement->loss_until, writes->known);
     for (uint32_t i = 0; i < statement->peers.count; i++) {
         const struct stated_peer *peer = &statement->peers.items[i];

@@ -21,6 +21,8 @@ enum { ROW_COUNT = sizeof ROWS / sizeof ROWS[0], FIRST_ADDED = ROW_COUNT - KEYSP
 struct keyspace_config keyspace_config_default(void) {
     struct keyspace_config config = {0};
     settings_reset(&KEYSPACE_TABLE, &config);
+    keyspace_take_stored_dw(&config, DW_STORED_AS_W);
+    config.omits_dw = config.omits_sloppy = true;
     return config;
 }
 
@@ -85,6 +87,65 @@ static bool read_quorum(const struct keyspace_config *config, const char *key, c
     return true;
 }
 
+/* The word `w` instead of a number. Then there is no text left to read. */
+static void read_dw(struct keyspace_config *config, const char **text) {
+    if (*text == NULL)
+        return;
+    config->omits_dw = false;
+    config->dw_is_w = bytes_equal(bytes_of_text(*text), bytes_of_text("w"));
+    if (config->dw_is_w)
+        *text = NULL;
+}
+
+/* --- what `strict` implies */
+
+/* `r: local` gives the overlap up on purpose: its promises end at the data centre, and `w: local`
+ * keeps them. */
+static bool lacks_overlap(const struct keyspace_config *config) {
+    return config->r + config->w <= config->n && config->r_place != QUORUM_LOCAL;
+}
+
+static bool has_minority_w(const struct keyspace_config *config) {
+    bool are_local = config->r_place == QUORUM_LOCAL && config->w_place == QUORUM_LOCAL;
+    return 2 * config->w <= config->n && !are_local;
+}
+
+static void imply_strict(struct keyspace_config *config, const struct keyspace_texts *texts) {
+    bool sets_quorum = texts->strict != NULL || texts->n != NULL || texts->w != NULL;
+    if (texts->strict != NULL && texts->sloppy == NULL)
+        config->sloppy = false;
+    if (sets_quorum && texts->dw == NULL && config->dw < config->w)
+        keyspace_take_stored_dw(config, DW_STORED_AS_W);
+}
+
+static bool contradicts(struct setting_problem *problem, const char *key, const char *why) {
+    problem->key = key;
+    text_append(&problem->why, why);
+    return false;
+}
+
+bool keyspace_strict_is_sound(const struct keyspace_config *config,
+                              struct setting_problem *problem) {
+    if (!config->strict)
+        return true;
+    if (config->sloppy)
+        return contradicts(problem, "sloppy",
+                           "a strict keyspace has no fallbacks, because reads would miss their "
+                           "writes: leave this out");
+    if (has_minority_w(config))
+        return contradicts(problem, "w",
+                           "a strict keyspace needs more than half of n, or clocks would order its "
+                           "writes: raise w");
+    if (lacks_overlap(config))
+        return contradicts(problem, "r",
+                           "a strict keyspace needs r + w > n, or reads would miss writes: raise r "
+                           "or w");
+    return config->dw >= config->w ||
+           contradicts(problem, "dw",
+                       "a strict keyspace syncs every copy that a write waits for, or a power loss "
+                       "would take writes back: leave this out");
+}
+
 /* --- what `linearizable` implies */
 
 #define IMPLIED_SETTINGS(X) X(r) X(w) X(dw) X(pr) X(pw) X(sloppy) X(strict) X(siblings)
@@ -92,6 +153,7 @@ static bool read_quorum(const struct keyspace_config *config, const char *key, c
 static struct keyspace_config with_implied(struct keyspace_config config) {
     config.r = config.w = config.dw = most_of(config.n);
     config.r_place = config.w_place = QUORUM_ANYWHERE;
+    config.dw_is_w = config.omits_dw = config.omits_sloppy = false;
     config.pr = config.pw = 0;
     config.sloppy = false;
     config.strict = true;
@@ -160,17 +222,26 @@ bool keyspace_config_read(struct keyspace_config *config, const struct keyspace_
         !read_quorum(config, "w", &rest.w, &config->w, &config->w_place, problem))
         return false;
     rest.n = NULL;
+    read_dw(config, &rest.dw);
+    config->omits_sloppy &= texts->sloppy == NULL;
     if (config->linearizable && texts->n != NULL)
         config->dw = most_of(config->n);
-    return settings_read(&KEYSPACE_TABLE, &rest, config, problem) &&
-           (!config->linearizable || imply(config, texts, problem));
+    if (!settings_read(&KEYSPACE_TABLE, &rest, config, problem))
+        return false;
+    if (config->dw_is_w)
+        config->dw = config->w;
+    if (config->strict && !config->linearizable)
+        imply_strict(config, texts);
+    return !config->linearizable || imply(config, texts, problem);
 }
 
 static struct plain_terms plain_terms_of(const struct keyspace_config *config) {
 #define AS_MEMBER(name) .name = (uint8_t)config->name,
-    return (struct plain_terms){IMPLIED_SETTINGS(AS_MEMBER) AS_MEMBER(n) AS_MEMBER(r_place)
+    struct plain_terms terms = {IMPLIED_SETTINGS(AS_MEMBER) AS_MEMBER(n) AS_MEMBER(r_place)
                                     AS_MEMBER(w_place)};
 #undef AS_MEMBER
+    terms.dw = keyspace_stored_dw(config);
+    return terms;
 }
 
 /* If the replicas have changed meanwhile, the quorums follow as they would have then. */
@@ -185,6 +256,7 @@ static void restore(struct keyspace_config *config) {
         keep_quorum(config, &config->r, &config->r_place);
     if (former.n != config->n || config->w_place != QUORUM_ANYWHERE)
         keep_quorum(config, &config->w, &config->w_place);
+    keyspace_take_stored_dw(config, former.dw);
     config->dw = (uint8_t)min_u32(config->dw, config->n);
     config->pr = (uint8_t)min_u32(config->pr, config->n);
     config->pw = (uint8_t)min_u32(config->pw, config->n);
@@ -203,6 +275,57 @@ bool keyspace_config_change(struct keyspace_config *config, const struct keyspac
     else if (!wanted.linearizable && config->former.n != 0)
         restore(config);
     return keyspace_config_read(config, texts, problem);
+}
+
+void keyspace_append_value(struct buffer *to, const struct setting_row *row,
+                           const struct keyspace_config *keyspace) {
+    enum quorum_place place = row->at == offsetof(struct keyspace_config, r)   ? keyspace->r_place
+                              : row->at == offsetof(struct keyspace_config, w) ? keyspace->w_place
+                                                                               : QUORUM_ANYWHERE;
+    if (place != QUORUM_ANYWHERE)
+        text_append(to, place == QUORUM_LOCAL ? "local" : "each");
+    else if (row->at == offsetof(struct keyspace_config, n) && keyspace->centres.count > 0)
+        centres_append(to, &keyspace->centres);
+    else if (row->at == offsetof(struct keyspace_config, dw) && keyspace->dw_is_w)
+        text_append(to, "w");
+    else
+        setting_append_value(to, row, keyspace);
+}
+
+/* --- clusters of release 0.9 ------------------------------------------------------------------ */
+
+struct keyspace_config keyspace_config_of_old_cluster(const struct keyspace_config *config) {
+    struct keyspace_config old = *config;
+    keyspace_take_stored_dw(&old, config->omits_dw ? 0 : config->dw);
+    old.sloppy |= config->strict && config->omits_sloppy;
+    return old;
+}
+
+static void raise_plain(struct keyspace_config *config, bool keeps_dw) {
+    if (config->strict && has_minority_w(config)) {
+        config->w = most_of(config->n);
+        config->w_place = QUORUM_ANYWHERE;
+    }
+    if (config->strict && lacks_overlap(config)) {
+        config->r = (uint8_t)(config->n - config->w + 1);
+        config->r_place = QUORUM_ANYWHERE;
+    }
+    config->sloppy &= !config->strict;
+    bool is_too_low = config->strict ? config->dw < config->w : config->dw == 0 && !keeps_dw;
+    if (is_too_low)
+        keyspace_take_stored_dw(config, DW_STORED_AS_W);
+}
+
+struct keyspace_config keyspace_config_raised(const struct keyspace_config *config, bool keeps_dw) {
+    struct keyspace_config raised = *config, plain = *config;
+    if (!config->linearizable) {
+        raise_plain(&raised, keeps_dw);
+    } else if (config->former.n != 0) {
+        restore(&plain);
+        raise_plain(&plain, keeps_dw);
+        raised.former = plain_terms_of(&plain);
+    }
+    return raised;
 }
 
 /* --- wide keyspaces --------------------------------------------------------------------------- */
@@ -235,7 +358,7 @@ static bool are_equal(const struct keyspace_config *left, const struct keyspace_
             return false;
     }
     return left->r_place == right->r_place && left->w_place == right->w_place &&
-           centres_equal(&left->centres, &right->centres);
+           left->dw_is_w == right->dw_is_w && centres_equal(&left->centres, &right->centres);
 }
 
 bool keyspace_configs_are_equal(const struct keyspace_config *left,

@@ -294,15 +294,19 @@ static struct cluster_map *stage(struct administrator *administrator, struct byt
     return next;
 }
 
-/* The map that raises the version; null when the order has ended. */
+/* The map that raises the version; null when the order has ended, or must wait. */
 static struct cluster_map *upgrade(struct administrator *administrator, struct bytes bytes) {
     struct order *order = &administrator->orders.items[administrator->done];
     struct buffer problem = {0};
     struct cluster_map *map = cluster_map_decode(bytes, &problem), *next = NULL;
     CHECK(map != NULL);
+    struct bytes keep_dw[NODE_KEYSPACES_MAX];
+    uint32_t keep_count = scenario_name_caches(administrator->scenario, keep_dw);
     if (--order->upgrade_tries > 0)
-        next = cluster_map_upgrade(map, PEER_PROTOCOL_VERSION, &problem);
-    if (next == NULL)
+        next = cluster_map_upgrade(map, PEER_PROTOCOL_VERSION, keep_dw, keep_count, &problem);
+    bool must_wait = order->upgrade_tries > 0 && cluster_map_contents(map)->is_joint &&
+                     cluster_map_protocol(map) < PEER_PROTOCOL_VERSION;
+    if (next == NULL && !must_wait)
         note_done(administrator, map);
     administrator->state = COMMITTING;
     cluster_map_destroy(map);

@@ -165,8 +165,6 @@ bool daemon_tend(struct real_node *node);
 
 void real_address(struct real_port port, char address[ADDRESS_SIZE]);
 void node_file_write(const struct real_node *node, const struct node_config *config);
-void keyspace_append_value(struct buffer *to, const struct setting_row *row,
-                           const struct keyspace_config *keyspace);
 
 /* --- real_disk.c */
 

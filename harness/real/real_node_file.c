@@ -49,21 +49,6 @@ static void append_settings(struct buffer *to, const char *section,
     }
 }
 
-void keyspace_append_value(struct buffer *to, const struct setting_row *row,
-                           const struct keyspace_config *keyspace) {
-    enum quorum_place place = strcmp(row->key, "r") == 0   ? keyspace->r_place
-                              : strcmp(row->key, "w") == 0 ? keyspace->w_place
-                                                           : QUORUM_ANYWHERE;
-    if (row->kind == SETTING_IS_TEXT)
-        buffer_append(to, strcmp(row->key, "name") == 0 ? keyspace->name : keyspace->prefix);
-    else if (strcmp(row->key, "n") == 0 && keyspace->centres.count > 0)
-        centres_append(to, &keyspace->centres);
-    else if (place != QUORUM_ANYWHERE)
-        text_append(to, place == QUORUM_LOCAL ? "local" : "each");
-    else
-        setting_append_value(to, row, keyspace);
-}
-
 static void append_keyspace(struct buffer *to, const struct keyspace_config *keyspace) {
     struct buffer value = {0};
     for (uint32_t i = 0; i < KEYSPACE_TABLE.count; i++) {

@@ -140,8 +140,14 @@ static void spell(struct command_line *command, const struct real *real,
         [MAP_PLACE] = "place"};
     command_begin(command, real, "cluster",
                   order->upgrade_tries > 0 ? "upgrade" : VERBS[order->kind], NULL);
-    if (order->upgrade_tries > 0)
+    if (order->upgrade_tries > 0) {
+        struct bytes caches[NODE_KEYSPACES_MAX];
+        uint32_t count = scenario_name_caches(real->run->scenario, caches);
+        for (uint32_t i = 0; i < count; i++)
+            command_add(command, "--keep-dw=%.*s", (int)caches[i].size,
+                        (const char *)caches[i].data);
         return;
+    }
     if (order->kind == MAP_REPLACE)
         command_add(command, "%s", real->nodes[order->replaced].name);
     if (order->kind == MAP_ADD || order->kind == MAP_REPLACE)

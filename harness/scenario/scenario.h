@@ -124,6 +124,12 @@ bool scenario_keys_stay(const struct scenario *scenario);
 bool scenario_places_alike(const struct scenario_cluster *left,
                            const struct scenario_cluster *right);
 
+/* Whether the cluster is founded with the release before this one. Its keyspaces then have the
+ * defaults of that release. */
+bool scenario_has_old_program(const struct scenario *scenario);
+/* The keyspaces that say `dw: 0`, and so keep it when the version is raised. Returns how many. */
+uint32_t scenario_name_caches(const struct scenario *scenario,
+                              struct bytes names[NODE_KEYSPACES_MAX]);
 /* The weakest promise that a key's writes get while settings change: the least of all settings that
  * the scenario gives its nodes. */
 struct keyspace_config scenario_least_keyspace(const struct scenario *scenario, struct bytes key);

@@ -26,11 +26,37 @@ static uint32_t default_vnodes(const struct scenario *scenario) {
     return max_u32(VNODES_MIN, real->vnodes * partitions / real->partition_count);
 }
 
+bool scenario_has_old_program(const struct scenario *scenario) {
+    bool has = false;
+    for (uint32_t i = 0; i < scenario->cluster.node_count; i++)
+        has |= scenario->cluster.nodes[i].old_program;
+    return has;
+}
+
+uint32_t scenario_name_caches(const struct scenario *scenario,
+                              struct bytes names[NODE_KEYSPACES_MAX]) {
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < scenario->cluster.node.keyspace_count; i++) {
+        const struct keyspace_config *keyspace = &scenario->cluster.keyspaces[i];
+        if (keyspace->dw == 0 && !keyspace->omits_dw && !keyspace->strict)
+            names[count++] = keyspace->name;
+    }
+    return count;
+}
+
+/* A cluster of release 0.9 may have keyspaces that contradict their `strict`. */
+static bool checks_strict(const struct scenario *scenario) {
+    const struct cluster_file *file = scenario->file->cluster;
+    return !scenario_has_old_program(scenario) &&
+           (file == NULL || file->checks_strict == NULL || *file->checks_strict);
+}
+
 /* The path must name the keyspace: loader_enter() was called. */
 static void load_keyspace(struct loader *loader, const struct keyspace_texts *texts,
                           struct keyspace_config *to) {
     struct setting_problem problem = {0};
-    if (!keyspace_config_read(to, texts, &problem) || !keyspace_prefix_is_plain(to, &problem))
+    if (!keyspace_config_read(to, texts, &problem) || !keyspace_prefix_is_plain(to, &problem) ||
+        (checks_strict(loader->scenario) && !keyspace_strict_is_sound(to, &problem)))
         loader_refuse_setting(loader, &problem);
 }
 
@@ -60,6 +86,9 @@ static void load_keyspaces(struct loader *loader, const char *path,
     }
     if (file->keyspaces_count > 0)
         cluster->node.keyspace_count = count;
+    bool is_old = scenario_has_old_program(loader->scenario);
+    for (uint32_t i = 0; is_old && i < cluster->node.keyspace_count; i++)
+        cluster->keyspaces[i] = keyspace_config_of_old_cluster(&cluster->keyspaces[i]);
 }
 
 void loader_work_cost(struct loader *loader, const struct work_cost_file *file,
@@ -222,6 +251,7 @@ struct keyspace_config scenario_least_keyspace(const struct scenario *scenario, 
         least.r = other->r < least.r ? other->r : least.r;
         least.w = other->w < least.w ? other->w : least.w;
         least.dw = other->dw < least.dw ? other->dw : least.dw;
+        least.dw_is_w &= other->dw_is_w;
         least.n = other->n > least.n ? other->n : least.n;
         least.r_place = other->r_place == QUORUM_LOCAL ? QUORUM_LOCAL : least.r_place;
         least.sloppy |= other->sloppy;
@@ -302,6 +332,8 @@ struct scenario_cluster *scenario_change_cluster(struct loader *loader, const ch
         loader_refuse(loader, "", "work_cost and flow_control are no settings of a node");
     if (changes->forms_first != NULL)
         loader_refuse(loader, "forms_first", "belongs to the scenario's own cluster");
+    if (changes->checks_strict != NULL)
+        loader_refuse(loader, "checks_strict", "belongs to the scenario's own cluster");
     if (changes->config != NULL || changes->names_count > 0)
         loader_refuse(loader, "", "config and names belong to the scenario's own cluster");
     load_settings(loader, path, changes);

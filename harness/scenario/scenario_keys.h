@@ -141,6 +141,7 @@ enum text_form {
     X(S, PART, step_cost, distribution_file)                                                       \
     X(S, PART, work_cost, work_cost_file)                                                          \
     X(S, SWITCH, flow_control)                                                                     \
+    X(S, SWITCH, checks_strict)                                                                    \
     X(S, SWITCH, forms_first)                                                                      \
     X(S, TABLE, struct general_texts general, GENERAL_SETTINGS, CLUSTER_FIELD, ANY_TEXT)           \
     X(S, TABLE, struct timing_texts timing, TIMING_SETTINGS, CLUSTER_FIELD, ANY_TEXT)

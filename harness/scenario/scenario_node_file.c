@@ -86,8 +86,9 @@ static void fit_quorums(const struct keyspace_config *config, uint32_t nodes, st
     const struct {
         const char *key;
         uint8_t value;
-    } numbers[] = {{"n", config->n},   {"r", config->r},   {"w", config->w},
-                   {"dw", config->dw}, {"pr", config->pr}, {"pw", config->pw}};
+    } numbers[] = {{"n", config->n},   {"r", config->r},
+                   {"w", config->w},   {"dw", config->dw_is_w ? 0 : config->dw},
+                   {"pr", config->pr}, {"pw", config->pw}};
     for (size_t i = 0; config->n > nodes && i < sizeof numbers / sizeof numbers[0]; i++) {
         if (numbers[i].value > 0)
             set_number(to, numbers[i].key, numbers[i].value < nodes ? numbers[i].value : nodes);

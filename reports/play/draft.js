@@ -10,7 +10,7 @@ const GUEST = "guest";
 const KEYSPACE_KINDS = {
   "sloppy quorum": {sloppy: true},
   "replicas only": {sloppy: false},
-  strict: {sloppy: false, strict: true},
+  strict: {strict: true},
   linearizable: {linearizable: true},
 };
 
@@ -138,6 +138,11 @@ class Draft {
       else if (keyspace.linearizable && key in former)
         entry[key] = +former[key] > keyspace.n ? keyspace.n : former[key];
     }
+    // A strict keyspace refuses quorums that miss each other, and unsynced writes.
+    const [r, w] = [+(entry.r ?? keyspace.r), +(entry.w ?? keyspace.w)];
+    if (kind === "strict" && (r + w <= keyspace.n || 2 * w <= keyspace.n))
+      for (const key of ["r", "w"]) delete entry[key];
+    if (kind === "strict") delete entry.dw;
     for (const key of ["sloppy", "strict", "linearizable"]) delete entry[key];
     Object.assign(entry, KEYSPACE_KINDS[kind]);
   }
@@ -150,7 +155,7 @@ class Draft {
     entry[name] = value;
     for (const key of ["r", "w", "dw", "pr", "pw"])
       if (+entry[key] > +entry.n) entry[key] = entry.n;
-    if (+entry.dw > +entry.w) entry.dw = entry.w;
+    if (+entry.dw > +entry.w || (entry.dw && entry.strict === "true")) entry.dw = entry.w;
   }
 
   /** @param {string} oracle @param {boolean} isDemanded */

@@ -2,7 +2,7 @@
  *
  *     each seed:   calm                     the latency and traffic of the clients alone
  *                  calm, with probes        how soon a write shows in reads
- *                  calm, strict: true, dw   latency, where that makes keys linearizable
+ *                  calm, strict: true       latency, where that makes keys linearizable
  *                  faults, sloppy quorums   answers, and reads that miss a write
  *                  faults, sloppy: false    the same
  *                  a split, with each       the same with clients on both sides (tradeoff_split.h)

@@ -52,7 +52,7 @@ static void tell_setting(const struct subject *subject, struct buffer *to) {
 
 static void tell_guarantee(const struct subject *subject, struct buffer *to) {
     const struct tradeoff_setting *setting = &subject->setting;
-    bool is_synced = setting->dw >= setting->w ||
+    bool is_synced = tradeoff_setting_synced(setting) >= setting->w ||
                      subject->tradeoff->scenario->cluster.node.store.sync == STORE_SYNC_ALWAYS;
     if (is_guaranteed(subject))
         text_append(to, "Reads see every acknowledged write.");
@@ -66,7 +66,7 @@ static void tell_guarantee(const struct subject *subject, struct buffer *to) {
     text_append(to, setting->w > 1 ? " An acknowledged write survives the loss of one disk."
                                    : " An acknowledged write can be lost with one disk.");
     if (!is_synced)
-        append_format(to, " A power loss can take it, unless you set dw: %u.", setting->w);
+        text_append(to, " A power loss can take it, because dw is less than w.");
 }
 
 static void tell_figures(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
@@ -98,8 +98,7 @@ static void tell_measured(const struct subject *subject, struct buffer *to) {
                      to);
     if (subject->row == NULL || kind_of(subject) != KEYSPACE_STRICT)
         return;
-    append_format(to, " With strict: true and dw: %u, %g %% of reads take at most ",
-                  tradeoff_setting_linearizable_dw(&subject->setting),
+    append_format(to, " With strict: true, %g %% of reads take at most ",
                   tradeoff_lead_percent(subject->row));
     tradeoff_append_time(to, subject->row->linearizable[A_READ][subject->row->lead].value);
     text_append(to, ", of writes ");
@@ -110,7 +109,7 @@ static void tell_measured(const struct subject *subject, struct buffer *to) {
 static bool adds_guarantee(const struct tradeoff_setting *own,
                            const struct tradeoff_setting *other) {
     return tradeoff_setting_overlaps(other) && other->n == own->n && other->w >= own->w &&
-           other->dw >= own->dw;
+           tradeoff_setting_synced(other) >= tradeoff_setting_synced(own);
 }
 
 /* `local` and `each` say what is meant, the default needs no setting. Smaller quorums follow. */

@@ -58,7 +58,8 @@ static const char *beats(const struct tradeoff_row *own, const struct tradeoff_r
     weigh_promise(&contest, tradeoff_setting_can_be_linearizable(one),
                   tradeoff_setting_can_be_linearizable(two), "can be linearizable");
     weigh_promise(&contest, one->w, two->w, "has more copies of an acknowledged write");
-    weigh_promise(&contest, one->dw, two->dw, "syncs more copies of a write");
+    weigh_promise(&contest, tradeoff_setting_synced(one), tradeoff_setting_synced(two),
+                  "syncs more copies of a write");
     weigh_promise(&contest, one->pr, two->pr, "reads from more replicas that are no fallbacks");
     weigh_promise(&contest, one->pw, two->pw, "writes to more replicas that are no fallbacks");
     weigh_amount(&contest, own->reads[own->lead], other->reads[own->lead], "has faster reads");

@@ -96,7 +96,8 @@ static struct scenario *copy_for(const struct scenario *scenario, struct piece *
             make_linearizable(keyspace);
         if (is_calm && piece->quorum == STRICT) {
             keyspace->strict = true;
-            keyspace->dw = tradeoff_setting_linearizable_dw(&piece->row->setting);
+            if (keyspace->dw < keyspace->w)
+                keyspace_take_stored_dw(keyspace, DW_STORED_AS_W);
         }
     }
     for (uint32_t i = 0; i < copy->group_count; i++) {

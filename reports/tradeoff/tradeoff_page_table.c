@@ -16,8 +16,7 @@ static const struct {
 } KIND_WORDS[KINDS] = {
     {"sloppy", "Sloppy quorums, the default: fallbacks stand in for replicas that are away"},
     {"replicas", "<code>sloppy: false</code>: only a key's own replicas count"},
-    {"linearizable", "Linearizable: <code>strict: true</code>, <code>sloppy: false</code>, and "
-                     "<code>dw</code> as large as W"},
+    {"linearizable", "Linearizable: <code>strict: true</code>"},
     {"consensus", "<code>linearizable: true</code>: also compare-and-set, locks and counters"}};
 
 static void append_nothing(struct buffer *to) {

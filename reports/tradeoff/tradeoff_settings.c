@@ -19,8 +19,8 @@ bool tradeoff_setting_can_be_linearizable(const struct tradeoff_setting *setting
            setting->r_place != QUORUM_LOCAL;
 }
 
-uint8_t tradeoff_setting_linearizable_dw(const struct tradeoff_setting *setting) {
-    return setting->dw > setting->w ? setting->dw : setting->w;
+uint8_t tradeoff_setting_synced(const struct tradeoff_setting *setting) {
+    return setting->dw_is_w ? setting->w : setting->dw;
 }
 
 bool tradeoff_setting_has_majorities(const struct tradeoff_setting *setting) {
@@ -31,8 +31,9 @@ bool tradeoff_setting_has_majorities(const struct tradeoff_setting *setting) {
 bool tradeoff_setting_equal(const struct tradeoff_setting *left,
                             const struct tradeoff_setting *right) {
     return left->n == right->n && left->r == right->r && left->w == right->w &&
-           left->dw == right->dw && left->pr == right->pr && left->pw == right->pw &&
-           left->r_place == right->r_place && left->w_place == right->w_place;
+           tradeoff_setting_synced(left) == tradeoff_setting_synced(right) &&
+           left->pr == right->pr && left->pw == right->pw && left->r_place == right->r_place &&
+           left->w_place == right->w_place;
 }
 
 static uint8_t at_most(uint8_t number, uint32_t most) {
@@ -54,6 +55,8 @@ bool tradeoff_setting_make(const struct scenario_cluster *cluster, uint8_t n, ui
     struct centres centres = centres_of(cluster, n);
     *setting = (struct tradeoff_setting){
         .n = n, .r = r, .w = w, .r_place = quorum_word_place(r), .w_place = quorum_word_place(w)};
+    /* The settings of a cache are compared with others that do not sync. */
+    setting->dw_is_w = cluster->keyspaces[0].dw > 0;
     if (setting->r_place != QUORUM_ANYWHERE)
         setting->r = centres_quorum(&centres, setting->r_place);
     if (setting->w_place != QUORUM_ANYWHERE)
@@ -64,10 +67,14 @@ bool tradeoff_setting_make(const struct scenario_cluster *cluster, uint8_t n, ui
 struct tradeoff_setting tradeoff_setting_of(const struct scenario_cluster *cluster,
                                             const struct keyspace_config *keyspace) {
     uint8_t n = at_most(keyspace->n, cluster->machine_count);
+    bool dw_is_w =
+        keyspace->dw_is_w || (keyspace->dw == keyspace->w && keyspace->w_place == QUORUM_ANYWHERE &&
+                              cluster->keyspaces[0].dw > 0);
     return (struct tradeoff_setting){.n = n,
                                      .r = at_most(keyspace->r, n),
                                      .w = at_most(keyspace->w, n),
-                                     .dw = at_most(keyspace->dw, n),
+                                     .dw = dw_is_w ? 0 : at_most(keyspace->dw, n),
+                                     .dw_is_w = dw_is_w,
                                      .pr = at_most(keyspace->pr, n),
                                      .pw = at_most(keyspace->pw, n),
                                      .r_place = keyspace->r_place,
@@ -79,7 +86,8 @@ void tradeoff_setting_apply(const struct tradeoff_setting *setting,
     to->n = setting->n;
     to->r = setting->r;
     to->w = setting->w;
-    to->dw = setting->dw;
+    to->dw = tradeoff_setting_synced(setting);
+    to->dw_is_w = setting->dw_is_w;
     to->pr = setting->pr;
     to->pw = setting->pw;
     to->r_place = setting->r_place;

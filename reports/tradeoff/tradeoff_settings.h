@@ -12,6 +12,7 @@
 struct tradeoff_setting {
     uint8_t n, r, w;
     uint8_t dw, pr, pw;
+    bool dw_is_w; /* as keyspaces have it by default; then `dw` is 0 */
     enum quorum_place r_place, w_place;
 };
 
@@ -20,10 +21,10 @@ struct tradeoff_setting {
 bool tradeoff_setting_overlaps(const struct tradeoff_setting *setting);
 /* Whether R or W is `local` or `each`. */
 bool tradeoff_setting_has_place(const struct tradeoff_setting *setting);
-/* Whether `strict: true` and `sloppy: false` would make its keys linearizable. */
+/* Whether `strict: true` would make its keys linearizable. */
 bool tradeoff_setting_can_be_linearizable(const struct tradeoff_setting *setting);
-/* The `dw` with which the keys stay linearizable through a power loss. */
-uint8_t tradeoff_setting_linearizable_dw(const struct tradeoff_setting *setting);
+/* How many copies of a write are synced before it is acknowledged. */
+uint8_t tradeoff_setting_synced(const struct tradeoff_setting *setting);
 /* Whether R and W are what `linearizable: true` makes them. */
 bool tradeoff_setting_has_majorities(const struct tradeoff_setting *setting);
 bool tradeoff_setting_equal(const struct tradeoff_setting *left,

@@ -149,8 +149,7 @@ static void append_setting(const struct use *use, const struct tradeoff_row *row
     append_format(to, "N=%u ", row->setting.n);
     tradeoff_setting_append(&row->setting, "=", " ", to);
     if (is_linearizable(use))
-        append_format(to, " DW=%u, strict: true, sloppy: false",
-                      tradeoff_setting_linearizable_dw(&row->setting));
+        text_append(to, ", strict: true");
 }
 
 static void append_answered(const struct use *use, const struct tradeoff_row *row,
@@ -257,8 +256,9 @@ void tradeoff_append_keyspaces(const struct tradeoff *tradeoff, struct buffer *t
         append_format(to, "  - {%s, n: %u, r: %u, w: %u", USES[i].keyspace, row->setting.n,
                       row->setting.r, row->setting.w);
         if (is_linearizable(&USES[i]))
-            append_format(to, ", dw: %u, sloppy: false, strict: true",
-                          tradeoff_setting_linearizable_dw(&row->setting));
+            text_append(to, ", strict: true");
+        else if (!row->setting.dw_is_w)
+            append_format(to, ", dw: %u", row->setting.dw);
         text_append(to, "}\n");
     }
 }

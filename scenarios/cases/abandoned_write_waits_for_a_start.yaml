@@ -8,6 +8,7 @@ seed_offset: 547509
 duration: 327ms
 converge_within: 201s
 cluster:
+  checks_strict: false
   nodes: 2
   node_settings:
     - {nodes: all, rack: r1}

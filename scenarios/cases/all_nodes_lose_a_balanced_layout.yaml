@@ -8,6 +8,7 @@ seed_offset: 593405
 duration: 2883841200ns
 converge_within: 189600ms
 cluster:
+  checks_strict: false
   nodes: 4
   keyspace: {n: 3, r: 2, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true}
   partitions: 4

@@ -7,6 +7,7 @@ seed_offset: 1
 duration: 48ms
 converge_within: 200760ms
 cluster:
+  checks_strict: false
   nodes: 2
   founders: 1
   keyspace:

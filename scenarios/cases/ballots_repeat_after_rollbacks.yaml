@@ -5,6 +5,7 @@
 name: ballots_repeat_after_rollbacks
 seed_offset: 635314
 cluster:
+  checks_strict: false
   nodes: 4
   keyspace:
     linearizable: false

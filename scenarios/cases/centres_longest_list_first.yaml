@@ -9,6 +9,7 @@ name: centres_longest_list_first
 duration: 105ms
 converge_within: 180s
 cluster:
+  checks_strict: false
   nodes: 7
   keyspace: {n: {east: 1, west: 4}, r: 2, w: all, sloppy: false, strict: true, dw: 0}
   keyspaces:

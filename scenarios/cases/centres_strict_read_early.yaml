@@ -7,6 +7,7 @@ name: centres_strict_read_early
 seed_offset: 1
 duration: 900ms
 cluster:
+  checks_strict: false
   nodes: 6
   keyspace: {n: {east: 3, west: 1}, r: local, w: local, sloppy: false, strict: true, dw: 0}
   read_repair: false

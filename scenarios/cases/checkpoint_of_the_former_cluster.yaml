@@ -9,6 +9,7 @@ duration: 2245200us
 converge_within: 348s
 seed_offset: 659819
 cluster:
+  checks_strict: false
   nodes: 6
   node_settings:
     - {nodes: all, rack: r1}

@@ -11,7 +11,7 @@ seed_offset: 20
 duration: 3301ms
 converge_within: 90s
 cluster: {partitions: 64,
-          nodes: 2, store: {sync: always, memtable: 1, log_segment: 16KiB, cache: 16KiB}}
+          nodes: 2, store: {sync: always, memtable: 1, log_segment: 16KiB, cache: 16KiB}, keyspace: {dw: 0}}
 clients:
   - {name: client, count: 1}
 operations:

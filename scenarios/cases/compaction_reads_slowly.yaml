@@ -8,6 +8,7 @@ duration: 1231074655ns
 converge_within: 624s
 seed_offset: 27285
 cluster:
+  checks_strict: false
   nodes: 2
   keyspace: {n: 1, r: 1, w: 1, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true}
   keyspaces:

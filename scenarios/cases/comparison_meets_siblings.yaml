@@ -7,6 +7,7 @@ duration: 440ms
 converge_within: 372s
 seed_offset: 235011
 cluster:
+  checks_strict: false
   nodes: 3
   keyspace: {linearizable: true, n: 3}
   keyspaces:

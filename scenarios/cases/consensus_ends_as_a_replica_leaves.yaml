@@ -6,6 +6,7 @@
 name: consensus_ends_as_a_replica_leaves
 duration: 3s
 cluster:
+  checks_strict: false
   nodes: 4
   partitions: 4
   request_timeout: 1s

@@ -6,6 +6,7 @@
 name: consensus_ends_before_a_plain_delete
 duration: 3s
 cluster:
+  checks_strict: false
   nodes: 4
   partitions: 1
   request_timeout: 1s

@@ -8,6 +8,7 @@ duration: 6310ms
 seed_offset: 11
 converge_within: 180s
 cluster:
+  checks_strict: false
   nodes: 3
   founders: 2
   keyspace:

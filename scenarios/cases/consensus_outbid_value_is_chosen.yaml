@@ -8,6 +8,7 @@ seed_offset: 113955
 duration: 3325983717ns
 converge_within: 576s
 cluster:
+  checks_strict: false
   clock_bound: 0
   nodes: 4
   keyspace: {linearizable: true, n: 3, atomicity: best_effort}

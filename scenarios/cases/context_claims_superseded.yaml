@@ -9,6 +9,7 @@
 name: context_claims_superseded
 duration: 23ms
 cluster:
+  checks_strict: false
   nodes: 2
   keyspace: {n: 2, r: 2, w: 1, sloppy: false, strict: true, dw: 0}
   partitions: 64

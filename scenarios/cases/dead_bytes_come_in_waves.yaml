@@ -6,7 +6,7 @@ name: dead_bytes_come_in_waves
 duration: 16s
 cluster:
   nodes: 3
-  keyspace: {sloppy: false, atomicity: best_effort}
+  keyspace: {sloppy: false, atomicity: best_effort, dw: 0}
   partitions: 64
   work_cost: {entry: 1us, kibibyte: 1us}
   flow_control: true

@@ -6,6 +6,7 @@ name: dead_leaver_beside_a_lost_disk
 duration: 1700ms
 converge_within: 120s
 cluster:
+  checks_strict: false
   nodes: 4
   keyspace: {n: 2, r: 1, w: 2, sloppy: false, strict: true, dw: 0}
   keyspaces: []

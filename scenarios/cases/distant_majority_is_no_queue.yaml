@@ -9,7 +9,7 @@ duration: 11s
 cluster:
   nodes: 6
   partitions: 8
-  keyspace: {n: {east: 3, west: 3}, r: local, w: local}
+  keyspace: {n: {east: 3, west: 3}, r: local, w: local, dw: 0}
   keyspaces: [{name: cas, prefix: "cas:", n: {east: 3, west: 3}, linearizable: true}]
   node_settings: [{nodes: n1..n3, datacentre: east}, {nodes: n4..n6, datacentre: west}]
 network: {datacentres: [{from: east, to: west, link: {latency: 130ms}}]}

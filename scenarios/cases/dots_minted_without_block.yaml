@@ -10,7 +10,7 @@
 name: dots_minted_without_block
 duration: 2314900us
 converge_within: 60s
-cluster: {partitions: 64, nodes: 1, store: {sync: always, memtable: 2048, cache: 2048}}
+cluster: {partitions: 64, nodes: 1, store: {sync: always, memtable: 2048, cache: 2048}, keyspace: {dw: 0}}
 clients:
   - {name: client, count: 2, context: last}
 operations:

@@ -6,6 +6,7 @@
 name: drain_waits_for_its_forwarded_write
 seed_offset: 571047
 cluster:
+  checks_strict: false
   nodes: 3
   keyspace: {n: 2, r: 1, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true, siblings: error}
   partitions: 1

@@ -9,7 +9,7 @@ name: durable_target_is_sent
 duration: 1567900us
 converge_within: 60s
 cluster: {partitions: 64,
-          nodes: 2, keyspace: {n: 1}, store: {sync: interval, sync_interval: 100ms}}
+          nodes: 2, keyspace: {n: 1, dw: 0}, store: {sync: interval, sync_interval: 100ms}}
 disk: {write_latency: {kind: uniform, low: 1ms, high: 40ms}, unsynced: lost}
 clients:
   - {name: client, count: 2, in_flight: 682, context: last}

@@ -8,6 +8,7 @@ seed_offset: 160084
 duration: 7416ms
 converge_within: 206400ms
 cluster:
+  checks_strict: false
   nodes: 2
   keyspace: {n: 2, r: 1, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true}
   partitions: 8

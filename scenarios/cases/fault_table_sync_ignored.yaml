@@ -10,7 +10,7 @@
 name: fault_table_sync_ignored
 duration: 636ms
 converge_within: 60s
-cluster: {partitions: 64, nodes: 1, store: {sync: always, memtable: 256}}
+cluster: {partitions: 64, nodes: 1, store: {sync: always, memtable: 256}, keyspace: {dw: 0}}
 clients:
   - {name: client, count: 1, context: last}
 operations:

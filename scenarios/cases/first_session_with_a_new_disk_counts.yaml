@@ -11,6 +11,7 @@ cluster:
   gossip_interval: 50ms
   request_timeout: 200ms
   reconnect_after: 20ms
+  keyspace: {dw: 0}
   anti_entropy_interval: 4s
 clients:
   - {rate: 50, start: 100ms, stop: 400ms, keys: 5, mix: {remove: 1}}

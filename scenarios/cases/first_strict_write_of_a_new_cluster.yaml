@@ -6,6 +6,7 @@
 name: first_strict_write_of_a_new_cluster
 duration: 500ms
 cluster:
+  checks_strict: false
   nodes: 4
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true, dw: 0}
   partitions: 16

@@ -9,6 +9,7 @@ seed_offset: 720002624
 duration: 6411269503ns
 converge_within: 180s
 cluster:
+  checks_strict: false
   nodes: 5
   keyspace: {n: 3, r: 2, w: 2, dw: 0, sloppy: true, strict: true, siblings: error}
   keyspaces:

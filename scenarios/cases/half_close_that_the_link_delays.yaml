@@ -7,6 +7,7 @@ name: half_close_that_the_link_delays
 seed_offset: 294483
 duration: 3s
 cluster:
+  checks_strict: false
   nodes: 4
   keyspace: {n: 3, r: 1, w: 3, dw: 2, pr: 0, pw: 0, sloppy: false, strict: true}
   partitions: 4

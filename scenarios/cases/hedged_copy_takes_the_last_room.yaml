@@ -8,6 +8,7 @@ seed_offset: 451317
 duration: 300ms
 converge_within: 1s
 cluster:
+  checks_strict: false
   nodes: 3
   node_settings:
     - {nodes: all, rack: r1}

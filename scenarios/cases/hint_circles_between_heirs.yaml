@@ -7,6 +7,7 @@ seed_offset: 9
 duration: 16s
 converge_within: 120s
 cluster:
+  checks_strict: false
   nodes: 7
   founders: 5
   keyspace: {n: 3, r: 2, w: 2, dw: 0}

@@ -9,7 +9,7 @@ seed_offset: 149046
 duration: 6s
 cluster:
   nodes: 4
-  keyspace: {n: 3, r: 1, w: 2, sloppy: true}
+  keyspace: {n: 3, r: 1, w: 2, sloppy: true, dw: 0}
   partitions: 4
   request_timeout: 200ms
   gossip_interval: 100ms

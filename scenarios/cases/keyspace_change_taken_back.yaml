@@ -8,6 +8,7 @@ name: keyspace_change_taken_back
 duration: 129ms
 converge_within: 120s
 cluster:
+  checks_strict: false
   nodes: 3
   keyspace: {n: 1, r: 1, w: 1, dw: 1, sloppy: true, strict: true}
   keyspaces:

@@ -7,6 +7,7 @@ name: killed_before_its_sync
 duration: 1808560us
 converge_within: 180s
 cluster:
+  checks_strict: false
   nodes: 1
   keyspace: {n: 1, r: 1, w: 1, sloppy: false, strict: true, siblings: winner, dw: 0}
   keyspaces: []

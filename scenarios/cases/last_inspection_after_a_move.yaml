@@ -8,6 +8,7 @@ duration: 4991ms
 converge_within: 1s
 seed_offset: 949257
 cluster:
+  checks_strict: false
   nodes: 7
   node_settings:
     - {nodes: all, datacentre: west}

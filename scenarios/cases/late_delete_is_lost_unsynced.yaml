@@ -6,6 +6,7 @@
 name: late_delete_is_lost_unsynced
 duration: 12s
 cluster:
+  checks_strict: false
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, dw: 0, sloppy: false, strict: true}
   anti_entropy_interval: 0

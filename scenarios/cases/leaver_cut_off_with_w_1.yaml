@@ -6,6 +6,7 @@ name: leaver_cut_off_with_w_1
 duration: 2421ms
 converge_within: 180s
 cluster:
+  checks_strict: false
   nodes: 3
   keyspace: {n: 2, r: 1, w: 1, dw: 1, sloppy: false, strict: true}
   keyspaces: []

@@ -8,6 +8,7 @@ name: local_read_with_pr_beyond_its_centre
 duration: 13ms
 converge_within: 180s
 cluster:
+  checks_strict: false
   nodes: 4
   keyspace:
     sloppy: false

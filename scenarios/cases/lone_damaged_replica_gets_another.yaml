@@ -8,6 +8,7 @@ seed_offset: 681026
 duration: 5372820us
 converge_within: 4m
 cluster:
+  checks_strict: false
   nodes: 5
   keyspace: {n: 2, r: 1, w: 2, dw: 0, pr: 0, pw: 0, sloppy: true, strict: false}
   keyspaces:

@@ -9,7 +9,7 @@ cluster:
   nodes: 3
   partitions: 8
   keyspace: {linearizable: true}
-  keyspaces: [{name: cache, prefix: "cache:", n: 1, r: 1, w: 1}]
+  keyspaces: [{name: cache, prefix: "cache:", n: 1, r: 1, w: 1, dw: 0}]
   request_timeout: 200ms
   gossip_interval: 100ms
   suspect_after: 200ms

@@ -8,6 +8,7 @@ duration: 3157400us
 converge_within: 206400ms
 seed_offset: 226317
 cluster:
+  checks_strict: false
   forms_first: false
   nodes: 3
   node_settings:

@@ -8,7 +8,7 @@ duration: 2s
 cluster:
   nodes: 3
   partitions: 1
-  keyspace: {n: 3, r: 1, w: 1, sloppy: false}
+  keyspace: {n: 3, r: 1, w: 1, sloppy: false, dw: 0}
   read_repair: false
 network: {link: {latency: 1ms..60ms}}
 clients:

@@ -4,7 +4,7 @@
 # proof: tests/planted/map_deaf_leaver_ignored.patch
 name: moves_forget_an_unseen_leaver
 duration: 700ms
-cluster: {nodes: 3, keyspace: {n: 2}, partitions: 1, gossip_interval: 80ms, suspect_after: 250ms}
+cluster: {nodes: 3, keyspace: {n: 2, dw: 0}, partitions: 1, gossip_interval: 80ms, suspect_after: 250ms}
 faults:
   - {at: 100ms, kind: stop, nodes: n1}
   - {at: 10ms, kind: leave, nodes: n1}

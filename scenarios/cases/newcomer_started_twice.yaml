@@ -7,6 +7,7 @@ name: newcomer_started_twice
 duration: 1481ms
 converge_within: 180s
 cluster:
+  checks_strict: false
   nodes: 4
   founders: 1
   keyspace: {n: 2, r: 1, w: 2, dw: 0, sloppy: true, strict: true, siblings: error}

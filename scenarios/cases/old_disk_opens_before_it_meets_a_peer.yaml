@@ -11,6 +11,7 @@ duration: 610ms
 converge_within: 190800ms
 seed_offset: 267186
 cluster:
+  checks_strict: false
   nodes: 3
   keyspace: {n: 3, r: 1, w: 3, dw: 0, pr: 0, pw: 2, sloppy: false, strict: true, siblings: winner}
   partitions: 1

@@ -8,6 +8,7 @@ seed_offset: 166123
 duration: 50485647452ns
 converge_within: 324s
 cluster:
+  checks_strict: false
   nodes: 3
   keyspace: {n: 3, r: 1, w: 2, dw: 0, pr: 0, pw: 0, sloppy: true, strict: true}
   partitions: 16

@@ -4,7 +4,7 @@
 # + BYTES_PER_CALL_MAX = 1 << 30
 name: one_step_sends_all_waiting_writes
 duration: 2s
-cluster: {partitions: 64, nodes: 3}
+cluster: {partitions: 64, nodes: 3, keyspace: {dw: 0}}
 disk: {write_latency: 20ms}
 clients:
   - {count: 8, nodes: n1, rate: 2000, start: 1s, stop: 1100ms, keys: 10000, value_size: 100KiB,

@@ -8,6 +8,7 @@ duration: 3579792989ns
 converge_within: 198s
 seed_offset: 456650
 cluster:
+  checks_strict: false
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, dw: 0, pr: 2, pw: 0, sloppy: false, strict: true}
   partitions: 2

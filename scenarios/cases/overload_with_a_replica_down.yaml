@@ -6,7 +6,7 @@
 name: overload_with_a_replica_down
 duration: 11s
 converge_within: 120s
-cluster: {nodes: 3, partitions: 64, vnodes: 16, store: {sync: always, log_segment: 64KiB}}
+cluster: {nodes: 3, partitions: 64, vnodes: 16, store: {sync: always, log_segment: 64KiB}, keyspace: {dw: 0}}
 disk: {bandwidth: 100KiB}
 clients: [{count: 100, rate: 1200, start: 3s, nodes: n1 n3, keys: 5000, mix: {set: 1}}]
 faults: [{at: 1s, for: 10s, kind: crash, nodes: n2}]

@@ -17,7 +17,7 @@ duration: 8s
 cluster:
   partitions: 64
   nodes: 5
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
   request_timeout: 722ms
   hedge_after: 0
   gossip_interval: 100ms

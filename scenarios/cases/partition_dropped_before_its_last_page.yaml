@@ -9,6 +9,7 @@ duration: 5886370us
 converge_within: 552s
 seed_offset: 378026
 cluster:
+  checks_strict: false
   nodes: 4
   keyspace: {n: 3, r: 2, w: 2, dw: 0, pr: 0, pw: 0, sloppy: true, strict: false, siblings: error}
   keyspaces:

@@ -9,6 +9,7 @@ cluster:
   partitions: 64
   nodes: 1
   request_timeout: 300ms
+  keyspace: {dw: 0}
   store: {sync: always}
 clients:
   - {count: 2, start: 500ms, rate: 20, keys: 2, timeout: 4s, pipelined: true, mix: {set: 1, setnx: 1}}

@@ -8,6 +8,7 @@ duration: 32ms
 converge_within: 203400ms
 seed_offset: 347776
 cluster:
+  checks_strict: false
   nodes: 5
   node_settings:
     - {nodes: all, datacentre: west}

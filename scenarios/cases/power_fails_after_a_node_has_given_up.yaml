@@ -11,6 +11,7 @@ duration: 710ms
 converge_within: 224400ms
 seed_offset: 345564
 cluster:
+  checks_strict: false
   nodes: 2
   keyspace: {n: 2, r: 1, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true}
   partitions: 8

@@ -5,6 +5,7 @@ name: power_fails_during_a_slow_sync
 duration: 1264ms
 converge_within: 280500ms
 cluster:
+  checks_strict: false
   nodes: 1
   keyspace: {n: 1, r: 1, w: 1, sloppy: false, strict: true, siblings: winner, dw: 0}
   keyspaces: []

@@ -8,6 +8,7 @@ duration: 5111ms
 converge_within: 402s
 seed_offset: 502107
 cluster:
+  checks_strict: false
   nodes: 4
   keyspace: {n: 4, r: 3, w: 1, dw: 0, pr: 0, pw: 0, sloppy: true, strict: false}
   keyspaces:

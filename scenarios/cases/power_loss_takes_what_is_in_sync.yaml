@@ -11,6 +11,7 @@ duration: 2730ms
 converge_within: 396s
 seed_offset: 889706
 cluster:
+  checks_strict: false
   nodes: 5
   node_settings:
     - {nodes: all, datacentre: west}

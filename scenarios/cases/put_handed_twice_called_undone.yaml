@@ -5,7 +5,7 @@
 # proof: tests/planted/put_handed_twice_called_undone.patch
 name: put_handed_twice_called_undone
 duration: 283ms
-cluster: {nodes: 5, keyspace: {sloppy: false, strict: true, dw: 0}, partitions: 64}
+cluster: {checks_strict: false, nodes: 5, keyspace: {sloppy: false, strict: true, dw: 0}, partitions: 64}
 network:
   link:
     latency: {low: 200us, high: 3ms}

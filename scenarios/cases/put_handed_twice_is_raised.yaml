@@ -6,7 +6,7 @@
 # proof: tests/planted/order_strict_write_repeated.patch
 name: put_handed_twice_is_raised
 duration: 290490373ns
-cluster: {nodes: 4, keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true, dw: 0}}
+cluster: {checks_strict: false, nodes: 4, keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true, dw: 0}}
 network:
   link:
     messages:

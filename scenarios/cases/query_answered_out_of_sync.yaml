@@ -2,7 +2,7 @@
 # proof: tests/planted/query_answered_out_of_sync.patch
 name: query_answered_out_of_sync
 duration: 3s
-cluster: {nodes: 3, keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true, dw: 0}}
+cluster: {checks_strict: false, nodes: 3, keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true, dw: 0}}
 clients: [{name: client, nodes: n3, keys: 1}]
 operations:
   - {at: 500ms, client: client1, set: k0, reply: ok}

@@ -7,6 +7,7 @@ seed_offset: 639342
 duration: 358ms
 converge_within: 193800ms
 cluster:
+  checks_strict: false
   clock_bound: 0
   nodes: 3
   keyspace: {n: 1, r: 1, w: 1, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true}

@@ -8,7 +8,7 @@
 name: reach_counts_stand_ins
 duration: 16ms
 converge_within: 60s
-cluster: {partitions: 64, nodes: 4, store: {log_segment: 256KiB}}
+cluster: {partitions: 64, nodes: 4, store: {log_segment: 256KiB}, keyspace: {dw: 0}}
 clients:
   - {name: early, count: 1}
 operations:

@@ -12,8 +12,9 @@ seed_offset: 66
 duration: 8617ms
 converge_within: 60s
 cluster:
+  checks_strict: false
   nodes: 3
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true, dw: 0}
   gossip_interval: 500ms
   suspect_after: 2s
   dead_after: 4s

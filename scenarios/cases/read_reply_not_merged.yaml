@@ -10,6 +10,7 @@ name: read_reply_not_merged
 duration: 124ms
 converge_within: 60s
 cluster:
+  checks_strict: false
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true, dw: 0}
   gossip_interval: 200ms

@@ -8,6 +8,7 @@ seed_offset: 1904
 duration: 6500ms
 converge_within: 180s
 cluster:
+  checks_strict: false
   nodes: 5
   keyspace:
     sloppy: true

@@ -10,6 +10,7 @@ name: read_strict_of_memory
 duration: 89ms
 converge_within: 60s
 cluster:
+  checks_strict: false
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true, dw: 0}
   keyspaces:

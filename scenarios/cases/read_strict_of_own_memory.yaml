@@ -8,6 +8,7 @@ name: read_strict_of_own_memory
 duration: 95ms
 converge_within: 60s
 cluster:
+  checks_strict: false
   clock_bound: 0
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true, dw: 0}

@@ -8,6 +8,7 @@ name: read_strict_trusts_plain_writes
 duration: 7702217167ns
 converge_within: 60s
 cluster:
+  checks_strict: false
   nodes: 4
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true, dw: 0}
   gossip_interval: 200ms

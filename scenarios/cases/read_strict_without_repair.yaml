@@ -7,7 +7,7 @@
 name: read_strict_without_repair
 duration: 2404ms
 converge_within: 60s
-cluster: {nodes: 3, keyspace: {sloppy: false, strict: true, dw: 0}, read_repair: false}
+cluster: {checks_strict: false, nodes: 3, keyspace: {sloppy: false, strict: true, dw: 0}, read_repair: false}
 network: {connection_timeout: 700ms, link: {latency: {low: 300us}}}
 clients:
   - {name: reader, count: 1}

@@ -10,6 +10,7 @@ name: read_third_replica_not_merged
 duration: 18263960ns
 converge_within: 60s
 cluster:
+  checks_strict: false
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true, dw: 0}
   gossip_interval: 500ms

@@ -5,7 +5,7 @@
 name: recount_ends_with_its_first_partition
 duration: 10400us
 converge_within: 100s
-cluster: {nodes: 3, founders: 2, keyspace: {n: 2}}
+cluster: {nodes: 3, founders: 2, keyspace: {n: 2, dw: 0}}
 faults:
   - {at: 10ms, kind: join, nodes: n3}
 expect: {activity: off, marks: [write_forwarded, write_awaits_clock_bound, streamed_not_synced]}

@@ -8,6 +8,7 @@ seed_offset: 924648
 duration: 1901ms
 converge_within: 192600ms
 cluster:
+  checks_strict: false
   nodes: 3
   keyspace: {n: 2, r: 1, w: 2, dw: 1, pr: 0, pw: 2, sloppy: true, strict: true}
   keyspaces:

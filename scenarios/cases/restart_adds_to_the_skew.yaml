@@ -8,6 +8,7 @@ seed_offset: 827584
 duration: 963ms
 converge_within: 4m
 cluster:
+  checks_strict: false
   nodes: 5
   node_settings:
     - {nodes: all, datacentre: west}

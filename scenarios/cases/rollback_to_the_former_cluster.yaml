@@ -9,6 +9,7 @@ duration: 5951653us
 converge_within: 5m
 seed_offset: 170105
 cluster:
+  checks_strict: false
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true, siblings: winner}
   partitions: 1

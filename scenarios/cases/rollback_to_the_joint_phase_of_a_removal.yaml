@@ -12,6 +12,7 @@ seed_offset: 924578
 duration: 1970ms
 converge_within: 192600ms
 cluster:
+  checks_strict: false
   nodes: 2
   keyspace: {n: 2, r: 1, w: 2, dw: 1, pr: 0, pw: 2, sloppy: true, strict: true}
   keyspaces:

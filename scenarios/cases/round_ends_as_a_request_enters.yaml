@@ -8,6 +8,7 @@ duration: 2879327us
 converge_within: 4m
 seed_offset: 402278
 cluster:
+  checks_strict: false
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true}
   partitions: 1

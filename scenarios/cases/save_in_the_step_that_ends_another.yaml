@@ -10,6 +10,7 @@ seed_offset: 999844
 duration: 1025200us
 converge_within: 522s
 cluster:
+  checks_strict: false
   nodes: 4
   keyspace: {n: 2, r: 2, w: 1, dw: 0, pr: 0, pw: 1, sloppy: false, strict: true}
   partitions: 16

@@ -10,8 +10,8 @@ cluster:
   partitions: 64
   vnodes: 16
   hedge_after: 200ms
-  keyspace: {n: {east: 3, west: 3}, r: local, w: local}
-  keyspaces: [{name: orders, prefix: "order:", n: {east: 3, west: 3}, r: local, w: each}]
+  keyspace: {n: {east: 3, west: 3}, r: local, w: local, dw: 0}
+  keyspaces: [{name: orders, prefix: "order:", n: {east: 3, west: 3}, r: local, w: each, dw: 0}]
   node_settings: [{nodes: n1..n3, datacentre: east}, {nodes: n4..n6, datacentre: west}]
 network: {datacentres: [{from: east, to: west, link: {latency: 40ms}}]}
 clients:

@@ -10,6 +10,7 @@ converge_within: 60s
 cluster:
   partitions: 64
   nodes: 5
+  keyspace: {dw: 0}
   request_timeout: 250ms
 network:
   link: {latency: {low: 16ms}}

@@ -8,7 +8,7 @@ duration: 6870742826ns
 seed_offset: 843346
 cluster:
   nodes: 4
-  keyspace: {n: 3, r: 2, w: 2, sloppy: true}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: true, dw: 0}
   request_timeout: 454ms
   hedge_after: 10ms
   gossip_interval: 100ms

@@ -6,7 +6,7 @@
 name: slow_syncs_spare_other_keyspaces
 seed_offset: 1
 duration: 20s
-cluster: {nodes: 3, partitions: 64, keyspaces: [{name: slow, prefix: "s:", n: 3, r: 2, w: 2, dw: 2}]}
+cluster: {nodes: 3, partitions: 64, keyspaces: [{name: slow, prefix: "s:", n: 3, r: 2, w: 2, dw: 2}], keyspace: {dw: 0}}
 disk: {sync_latency: 600ms}
 clients:
   - {name: slow, count: 4, nodes: n1 n2, node: any, start: 8s, rate: 300, key_prefix: "s:", keys: 100000, mix: {set: 1}}

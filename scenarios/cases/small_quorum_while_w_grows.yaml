@@ -7,6 +7,7 @@ duration: 1361865133ns
 converge_within: 330s
 seed_offset: 792806
 cluster:
+  checks_strict: false
   nodes: 5
   node_settings:
     - {nodes: all, rack: r1}

@@ -6,6 +6,7 @@ duration: 2830ms
 converge_within: 190800ms
 seed_offset: 845318
 cluster:
+  checks_strict: false
   nodes: 3
   keyspace: {n: 2, r: 1, w: 2, dw: 0, pr: 0, pw: 0, sloppy: true, strict: true, siblings: winner}
   partitions: 16

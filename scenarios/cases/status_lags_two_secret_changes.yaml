@@ -7,6 +7,7 @@ duration: 2002ms
 converge_within: 191400ms
 seed_offset: 416823
 cluster:
+  checks_strict: false
   nodes: 2
   keyspace: {n: 2, r: 1, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true}
   partitions: 1

@@ -8,6 +8,7 @@ seed_offset: 249117
 duration: 23491845us
 converge_within: 402s
 cluster:
+  checks_strict: false
   nodes: 5
   keyspace: {n: 3, r: 2, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true}
   partitions: 4

@@ -9,6 +9,7 @@ duration: 32ms
 converge_within: 191400ms
 seed_offset: 867107
 cluster:
+  checks_strict: false
   nodes: 2
   keyspace: {n: 2, r: 1, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true}
   partitions: 8

@@ -9,6 +9,7 @@ duration: 17170868426ns
 converge_within: 327s
 seed_offset: 457324
 cluster:
+  checks_strict: false
   nodes: 3
   keyspace: {n: 3, r: 1, w: 3, dw: 0, pr: 1, pw: 0, sloppy: false, strict: true}
   partitions: 2

@@ -8,6 +8,7 @@ duration: 1210ms
 converge_within: 6m
 seed_offset: 492651
 cluster:
+  checks_strict: false
   nodes: 7
   node_settings:
     - {nodes: all, datacentre: west}

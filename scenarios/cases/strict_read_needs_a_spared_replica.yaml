@@ -8,8 +8,9 @@
 name: strict_read_needs_a_spared_replica
 duration: 2s
 cluster:
+  checks_strict: false
   nodes: 3
-  keyspace: {n: 2, r: 1, strict: true, dw: 0}
+  keyspace: {n: 2, r: 1, strict: true, dw: 0, sloppy: true}
   partitions: 8
   request_timeout: 400ms
   gossip_interval: 120ms

@@ -6,6 +6,7 @@ duration: 87ms
 converge_within: 1s
 seed_offset: 220530
 cluster:
+  checks_strict: false
   nodes: 2
   keyspace: {n: 2, r: 2, w: 1, dw: 1, pr: 1, pw: 0, sloppy: false, strict: true}
   partitions: 8

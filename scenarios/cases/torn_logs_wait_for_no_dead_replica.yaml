@@ -12,6 +12,7 @@ cluster:
   request_timeout: 200ms
   gossip_interval: 100ms
   suspect_after: 200ms
+  keyspace: {dw: 0}
   dead_after: 200ms
 clients:
   - {name: data, count: 2, rate: 200, stop: 890ms, keys: 100, mix: {set: 1}}

@@ -8,6 +8,7 @@ seed_offset: 849102
 duration: 3900ms
 converge_within: 180s
 cluster:
+  checks_strict: false
   nodes: 5
   founders: 3
   keyspace:

@@ -8,7 +8,7 @@ cluster:
   nodes: 5
   keyspace: {linearizable: true}
   keyspaces:
-    - {name: one, prefix: k1, n: 1, r: 1, w: 1}
+    - {name: one, prefix: k1, n: 1, r: 1, w: 1, dw: 0}
   partitions: 2
   request_timeout: 250ms
   gossip_interval: 100ms

@@ -8,6 +8,7 @@ duration: 1664ms
 converge_within: 201s
 seed_offset: 374988
 cluster:
+  checks_strict: false
   forms_first: false
   nodes: 3
   keyspace: {n: 3, r: 1, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: false}

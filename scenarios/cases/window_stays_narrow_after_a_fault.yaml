@@ -14,7 +14,7 @@ duration: 8s
 cluster:
   partitions: 64
   nodes: 3
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
   request_timeout: 525ms
   hedge_after: 10ms
   gossip_interval: 100ms

@@ -8,6 +8,7 @@ duration: 703ms
 converge_within: 4m
 seed_offset: 843617
 cluster:
+  checks_strict: false
   forms_first: false
   nodes: 3
   node_settings:

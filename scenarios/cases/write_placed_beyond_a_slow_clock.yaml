@@ -8,6 +8,7 @@ duration: 386494865ns
 converge_within: 1s
 seed_offset: 778806
 cluster:
+  checks_strict: false
   nodes: 3
   keyspace: {n: 2, r: 1, w: 1, dw: 0, pr: 0, pw: 0, sloppy: true, strict: true}
   partitions: 8

@@ -8,6 +8,7 @@ seed_offset: 450813
 duration: 1300ms
 converge_within: 1s
 cluster:
+  checks_strict: false
   nodes: 3
   node_settings:
     - {nodes: all, rack: r1}

@@ -1,15 +1,15 @@
 # Does an acknowledged write survive when all nodes lose power at once?
 #
-# With `dw: 2`, two replicas sync a write before it is acknowledged. By default they sync a moment
+# By default two replicas sync a write before it is acknowledged. With `dw: 0` they sync a moment
 # later, which is quicker, and enough unless they fail together.
 #
-# To see it fail, change `w: 2, dw: 2` to `w: 2`.
+# To see it fail, change `r: 2, w: 2` to `r: 2, w: 2, dw: 0`.
 name: power_cut
 proves: a power cut of the whole cluster loses no acknowledged write, and syncs cost less than 10 ms
 duration: 8s
 cluster:
   nodes: 3
-  keyspace: {n: 3, r: 2, w: 2, dw: 2}
+  keyspace: {n: 3, r: 2, w: 2}
 disk: {sync_latency: 1ms..3ms, unsynced: lost}
 clients:
   - {name: orders, count: 4, rate: 200, start: 1s, stop: 5s, key_prefix: "order:", keys: 10000,

@@ -10,6 +10,7 @@ name: seen_is_what_was_shown
 proves: whoever writes after its own write removes nothing that it has not seen
 duration: 2s
 cluster:
+  checks_strict: false
   nodes: 2
   keyspace: {n: 2, r: 2, w: 1, sloppy: false, strict: true}
 clients:

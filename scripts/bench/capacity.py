@@ -40,7 +40,7 @@ def run(*words: object) -> str:
 def real_nodes(options: argparse.Namespace, count: int) -> Iterator[list[Node]]:
     with tempfile.TemporaryDirectory() as root, cluster(
             options.bin / "dunlin", Path(root), count, options.port,
-            f"keyspaces: [{{name: default, n: {count}}}]\n") as nodes:
+            f"keyspaces: [{{name: default, n: {count}, dw: 0}}]\n") as nodes:
         yield nodes
 
 
@@ -56,7 +56,7 @@ def predict(options: argparse.Namespace, load: Load, measured: str) -> float:
     with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
         file.write(f"""name: capacity
 duration: {SIMULATED_SECONDS}s
-cluster: {{nodes: {load.nodes}, keyspace: {{n: {load.nodes}}}}}
+cluster: {{nodes: {load.nodes}, keyspace: {{n: {load.nodes}, dw: 0}}}}
 network: {{host_bandwidth: 0}}
 clients:
   - {{count: {CONNECTIONS}, nodes: n1, think_time: 0, mix: {{{load.command}: 1}}, {data}}}

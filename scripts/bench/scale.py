@@ -58,6 +58,7 @@ class SizedMachines(Machines):
     def spawn(self, name: str) -> None:
         self.edit(name, r"^(store|limits):.*\n(?:[ #].*\n)*", "")
         self.edit(name, r"\Z", self.settings)
+        self.edit(name, r"r: 2, w: 2}", "r: 2, w: 2, dw: 0}")
         super().spawn(name)
 
     def size_for(self, data_bytes: int) -> None:
@@ -109,7 +110,8 @@ def run_one(options: argparse.Namespace, machines: SizedMachines) -> None:
     machines.hosts["n1"] = "127.0.0.1"
     machines.size_for(10 * tenth * SMALL_BYTES)
     (machines.directory / "n1.yaml").write_text(
-        f"node: n1\ndirectory: n1\nlisten: 127.0.0.1:{port}\nlisten_peers: 127.0.0.1:{peer_port}\n")
+        f"node: n1\ndirectory: n1\nlisten: 127.0.0.1:{port}\nlisten_peers: 127.0.0.1:{peer_port}\n"
+        "keyspaces: [{dw: 0}]\n")
 
     def bench(what: str, phase: str, keys: int, requests: int | str) -> None:
         words = options.bin / "bulk_bench", port, phase, keys, requests, SMALL_BYTES

@@ -19,7 +19,7 @@ from soak_clients import PATIENCE_SECONDS, Failure
 from soak_nodes import check_free, cluster
 
 SETTINGS = """scripts: true
-keyspaces: [{name: default, n: 1}, {name: cas, prefix: "cas:", n: 1, linearizable: true}]
+keyspaces: [{name: default, n: 1, dw: 0}, {name: cas, prefix: "cas:", n: 1, linearizable: true}]
 """
 LIMITER = ("local hits = redis.call('INCR', KEYS[1]) "
            "if hits == 1 then redis.call('PEXPIRE', KEYS[1], ARGV[1]) end "

@@ -2,7 +2,6 @@
 
 #include "engine/base/text.h"
 #include "engine/cluster/map/cluster_map_text.h"
-#include "server/plan/strict_warnings.h"
 #include "server/text/quoting.h"
 
 #include <stdio.h>
@@ -85,7 +84,13 @@ static bool apply(const struct keyspace_texts *texts, struct keyspace_config *co
                   struct buffer *problem) {
     struct setting_problem wrong = {0};
     config->key_class = 0; /* the commit gives it */
-    return keyspace_config_change(config, texts, &wrong) || tell(&wrong, problem);
+    /* What release 0.9 has stored does not stand in the way of other changes. */
+    bool must_be_sound = keyspace_strict_is_sound(config, &wrong) || texts->strict != NULL;
+    buffer_deinit(&wrong.why);
+    wrong = (struct setting_problem){0};
+    return (keyspace_config_change(config, texts, &wrong) &&
+            (!must_be_sound || keyspace_strict_is_sound(config, &wrong))) ||
+           tell(&wrong, problem);
 }
 
 bool change_keyspace_may_add(const struct keyspace_config *keyspace, struct buffer *problem) {
@@ -198,26 +203,11 @@ static bool is_one_of(const char *key, const char *list) {
     return strstr(list, word) != NULL;
 }
 
-static void append_value(struct buffer *to, const struct setting_row *row,
-                         const struct keyspace_config *keyspace) {
-    enum quorum_place place = strcmp(row->key, "r") == 0   ? keyspace->r_place
-                              : strcmp(row->key, "w") == 0 ? keyspace->w_place
-                                                           : QUORUM_ANYWHERE;
-    if (place != QUORUM_ANYWHERE)
-        text_append(to, place == QUORUM_LOCAL ? "local" : "each");
-    else if (strcmp(row->key, "n") == 0 && keyspace->centres.count > 0)
-        centres_append(to, &keyspace->centres);
-    else if (row->kind == SETTING_IS_TEXT)
-        buffer_append(to, strcmp(row->key, "name") == 0 ? keyspace->name : keyspace->prefix);
-    else
-        setting_append_value(to, row, keyspace);
-}
-
 static bool values_differ(const struct setting_row *row, const struct keyspace_config *left,
                           const struct keyspace_config *right) {
     struct buffer values[2] = {{0}};
-    append_value(&values[0], row, left);
-    append_value(&values[1], row, right);
+    keyspace_append_value(&values[0], row, left);
+    keyspace_append_value(&values[1], row, right);
     bool differ = !bytes_equal(buffer_bytes(&values[0]), buffer_bytes(&values[1]));
     buffer_deinit(&values[0]);
     buffer_deinit(&values[1]);
@@ -259,7 +249,7 @@ void change_keyspace_append_command(const struct keyspace_config *present,
         if (!is_scope && !must_be_named(row, present, wanted))
             continue;
         append_format(&word, "%s=", row->key);
-        append_value(&word, row, wanted);
+        keyspace_append_value(&word, row, wanted);
         append_word(to, &word);
     }
     text_append(to, " --now --wait");
@@ -315,18 +305,6 @@ static bool needs_all(const struct keyspace_config *keyspace) {
            (keyspace->w == keyspace->n || keyspace->r == keyspace->n);
 }
 
-/* The map does not say how nodes sync. */
-static void warn_of_strict(const struct keyspace_config *before, const struct keyspace_config *next,
-                           struct buffer *to) {
-    struct buffer lines[2] = {0};
-    strict_warnings_append(before, false, &lines[0]);
-    strict_warnings_append(next, false, &lines[1]);
-    if (!bytes_equal(buffer_bytes(&lines[0]), buffer_bytes(&lines[1])))
-        buffer_append(to, buffer_bytes(&lines[1]));
-    for (size_t i = 0; i < 2; i++)
-        buffer_deinit(&lines[i]);
-}
-
 void change_keyspace_warn(const struct map_contents *now, const struct map_contents *then,
                           struct buffer *to) {
     uint32_t count;
@@ -339,6 +317,10 @@ void change_keyspace_warn(const struct map_contents *now, const struct map_conte
             begin_warning(to, next);
             text_append(to, ": a read may miss the last write from then on, because r + w is not "
                             "more than n\n");
+        }
+        if (before->dw > 0 && next->dw == 0) {
+            begin_warning(to, next);
+            text_append(to, ": a power loss can take acknowledged writes from then on\n");
         }
         if (!needs_all(before) && needs_all(next)) {
             begin_warning(to, next);
@@ -360,6 +342,5 @@ void change_keyspace_warn(const struct map_contents *now, const struct map_conte
                             "sets will be refused, and locks and compare-and-set are safe no "
                             "longer\n");
         }
-        warn_of_strict(before, next, to);
     }
 }

@@ -23,6 +23,13 @@ static bool lowers_w(const struct keyspace_config *now, const struct keyspace_co
     return next->w < now->w || next->w_place < now->w_place;
 }
 
+/* A number does not say in which data centres the synced copies are. */
+static bool lowers_dw(const struct keyspace_config *now, const struct keyspace_config *next) {
+    if (now->dw_is_w)
+        return !next->dw_is_w && (next->dw < next->w || next->w_place != QUORUM_ANYWHERE);
+    return next->dw < now->dw;
+}
+
 bool keyspace_weakens(const struct keyspace_config *now, const struct keyspace_config *next,
                       struct buffer *names) {
     const struct {
@@ -33,7 +40,7 @@ bool keyspace_weakens(const struct keyspace_config *now, const struct keyspace_c
         {"r", lowers_r(now, next)},
         {"w", lowers_w(now, next)},
         {"r + w > n", loses_overlap(now, next)},
-        {"dw", next->dw < now->dw},
+        {"dw", lowers_dw(now, next)},
         {"pr", next->pr < now->pr && !next->linearizable},
         {"pw", (next->linearizable ? next->w : next->pw) < now->pw},
         {"sloppy", next->sloppy && !now->sloppy},
@@ -72,7 +79,9 @@ static void raise_quorums(struct keyspace_config *config, const struct keyspace_
         config->w = least->w;
         config->w_place = least->w_place;
     }
+    bool wants_w = config->dw_is_w || least->dw_is_w;
     config->dw = greater_quorum(config->dw, least->dw, config->n);
+    config->dw_is_w = wants_w && config->dw <= config->w;
     config->pr = greater_quorum(config->pr, least->pr, config->n);
     config->pw = greater_quorum(config->pw, least->pw, config->n);
 }
@@ -90,7 +99,7 @@ struct keyspace_config keyspace_strengthened(const struct keyspace_config *base,
     bool allows = keyspace_allows_best_effort(base) && keyspace_allows_best_effort(least);
     if (keyspace_allows_best_effort(&config) != allows)
         config.atomicity = allows ? ATOMICITY_BEST_EFFORT : ATOMICITY_REFUSE;
-    /* Without texts, this only sets what `linearizable` implies. */
+    /* Without texts, this only sets what `dw: w` and `linearizable` imply. */
     CHECK(keyspace_config_read(&config, &(struct keyspace_texts){0}, &(struct setting_problem){0}));
-    return config;
+    return keyspace_config_raised(&config, true);
 }

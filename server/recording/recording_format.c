@@ -99,6 +99,9 @@ static void keyspace(struct recording_codec *codec, struct keyspace_config *conf
     settings(codec, &KEYSPACE_TABLE, config);
     NUMBER(config->r_place, enum quorum_place, QUORUM_PLACES - 1);
     NUMBER(config->w_place, enum quorum_place, QUORUM_PLACES - 1);
+    SWITCH(config->dw_is_w);
+    SWITCH(config->omits_dw);
+    SWITCH(config->omits_sloppy);
     NUMBER(config->centres.count, uint8_t, CENTRES_MAX);
     for (uint32_t i = 0; i < config->centres.count; i++) {
         text(codec, &config->centres.list[i].name);

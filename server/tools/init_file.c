@@ -188,6 +188,7 @@ void init_plan_append_file(const struct init_plan *plan, uint32_t index, struct 
     uint32_t replicas = INIT_REPLICAS;
     text_append(to, "\n# A key has n replicas. A read waits for r of them, a write for w.\n"
                     "# With fewer than n hosts, each has one replica, and quorums shrink.\n"
+                    "# Writes wait for the disk. A cache may opt out with `dw: 0`.\n"
                     "keyspaces:\n");
     if (plan->is_linearizable)
         append_format(to, INIT_ALL_LINEARIZABLE, replicas);

@@ -36,12 +36,14 @@ static struct cluster_map *map_of(const struct situation *situation) {
     struct map_member members[MEMBERS];
     struct keyspace_config keyspace = keyspace_config_default();
     struct setting_problem fault;
-    assert_true(keyspace_config_read(&keyspace, &situation->keyspace, &fault));
+    struct keyspace_texts texts = situation->keyspace;
+    texts.dw = texts.dw == NULL ? "0" : texts.dw;
+    assert_true(keyspace_config_read(&keyspace, &texts, &fault));
     for (uint32_t i = 0; i < MEMBERS; i++) {
         members[i] = sample_member(i);
         members[i].datacentre = bytes_of_text(i % 2 == 0 ? "east" : "west");
     }
-    struct map_contents founding = {.protocol = PROTOCOL_ACTORS,
+    struct map_contents founding = {.protocol = PROTOCOL_DEFAULTS,
                                     .members = members,
                                     .member_count = MEMBERS,
                                     .keyspaces = &keyspace,
@@ -162,11 +164,11 @@ static void fallbacks_count_where_they_may_acknowledge(void **state) {
 
 static void a_member_that_does_not_vouch_is_missing_too(void **state) {
     (void)state;
-    CHECK_ALL(RISKY("AO........", .w = "2"), RISKY("AS........", .w = "2"),
-              RISKY("AR........", .w = "2"), SAFE("AR........", .dw = "2"),
-              RISKY("A...L.....", .w = "2"), RISKY("L...A.....", .w = "2"),
-              RISKY("A...U.....", .w = "2"), SAFE("Allllll.LL", .w = "2"),
-              SAFE("AL..L.....", .sloppy = "false"), SAFE("OO.......A", .w = "2"));
+    CHECK_ALL(
+        RISKY("AO........", .w = "2"), RISKY("AS........", .w = "2"), RISKY("AR........", .w = "2"),
+        SAFE("AR........", .dw = "2"), SAFE("AR........", .dw = "w"), RISKY("A...L.....", .w = "2"),
+        RISKY("L...A.....", .w = "2"), RISKY("A...U.....", .w = "2"), SAFE("Allllll.LL", .w = "2"),
+        SAFE("AL..L.....", .sloppy = "false"), SAFE("OO.......A", .w = "2"));
 }
 
 static void an_empty_member_vouches_only_when_it_has_heard_the_other_holders(void **state) {

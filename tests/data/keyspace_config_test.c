@@ -129,6 +129,68 @@ static void linearizable_implies_majorities_and_refuses_what_contradicts_it(void
     assert_non_null(keyspace_linearizable_fault(&config));
 }
 
+static struct keyspace_config changed(struct keyspace_config config, struct keyspace_texts texts) {
+    struct setting_problem problem = {0};
+    assert_true(keyspace_config_change(&config, &texts, &problem));
+    return config;
+}
+
+static void dw_follows_w_until_it_is_given_a_number(void **state) {
+    (void)state;
+    struct keyspace_config usual = config_of((struct keyspace_texts){.n = "5"});
+    assert_true(usual.dw_is_w && usual.dw == 3);
+    assert_int_equal(changed(usual, (struct keyspace_texts){.w = "1"}).dw, 1);
+    assert_int_equal(changed(usual, (struct keyspace_texts){.n = "1"}).dw, 1);
+    struct keyspace_config locks = changed(usual, (struct keyspace_texts){.linearizable = "true"});
+    assert_true(changed(locks, (struct keyspace_texts){.linearizable = "false"}).dw_is_w);
+    struct keyspace_config cache = changed(usual, (struct keyspace_texts){.dw = "0"});
+    assert_int_equal(changed(cache, (struct keyspace_texts){.w = "4"}).dw, 0);
+    assert_int_equal(changed(cache, (struct keyspace_texts){.dw = "w", .w = "4"}).dw, 4);
+    assert_true(changed(cache, (struct keyspace_texts){.strict = "true"}).dw_is_w);
+}
+
+static void strict_implies_what_it_needs_and_raising_corrects_what_contradicts_it(void **state) {
+    (void)state;
+    static const struct {
+        struct keyspace_texts texts;
+        const char *wrong;
+    } FILES[] = {
+        {{.n = "3"}, NULL},
+        {{.dw = "3", .sloppy = "false"}, NULL},
+        {{.n = "{east: 3, west: 3}", .r = "local"}, NULL},
+        {{.n = "{east: 3, west: 3}", .r = "local", .w = "local"}, NULL},
+        {{.n = "{east: 3, west: 3}", .r = "each", .w = "local"}, "w"},
+        {{.sloppy = "true"}, "sloppy"},
+        {{.dw = "1"}, "dw"},
+        {{.r = "1"}, "r"},
+        {{.r = "3", .w = "1"}, "w"},
+    };
+    for (size_t i = 0; i < sizeof FILES / sizeof FILES[0]; i++) {
+        struct keyspace_texts texts = FILES[i].texts;
+        texts.strict = "true";
+        struct keyspace_config config = config_of(texts);
+        struct setting_problem problem = {0};
+        assert_int_equal(keyspace_strict_is_sound(&config, &problem), FILES[i].wrong == NULL);
+        if (FILES[i].wrong != NULL)
+            assert_string_equal(problem.key, FILES[i].wrong);
+        struct keyspace_config old = keyspace_config_of_old_cluster(&config);
+        struct keyspace_config raised = keyspace_config_raised(&old, true);
+        assert_true(keyspace_strict_is_sound(&raised, &problem));
+        assert_true(FILES[i].wrong != NULL || keyspace_configs_are_equal(&raised, &config));
+        buffer_deinit(&problem.why);
+    }
+}
+
+static void in_an_old_cluster_a_file_means_what_it_meant(void **state) {
+    (void)state;
+    struct keyspace_config strict = config_of((struct keyspace_texts){.strict = "true"});
+    struct keyspace_config old = keyspace_config_of_old_cluster(&strict);
+    assert_true(old.sloppy && old.dw == 0 && !old.dw_is_w);
+    struct keyspace_config named = config_of((struct keyspace_texts){.dw = "w"});
+    old = keyspace_config_of_old_cluster(&named);
+    assert_true(old.dw == 2 && !old.dw_is_w);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(later_rows_come_last_and_are_0_by_default),
@@ -137,6 +199,9 @@ int main(void) {
             in_a_change_numbers_wait_for_the_joint_phase_and_the_stricter_switch_holds),
         cmocka_unit_test(a_pattern_as_prefix_is_refused_with_the_right_spelling),
         cmocka_unit_test(linearizable_implies_majorities_and_refuses_what_contradicts_it),
+        cmocka_unit_test(dw_follows_w_until_it_is_given_a_number),
+        cmocka_unit_test(strict_implies_what_it_needs_and_raising_corrects_what_contradicts_it),
+        cmocka_unit_test(in_an_old_cluster_a_file_means_what_it_meant),
         cmocka_unit_test(up_to_eight_different_n_get_classes_of_their_own),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -4,6 +4,7 @@
 #include "engine/base/memory.h"
 #include "engine/base/text.h"
 #include "engine/cluster/map/cluster_map_draft.h"
+#include "engine/cluster/map/cluster_map_keyspaces.h"
 #include "engine/cluster/map/cluster_map_owners.h"
 #include "engine/cluster/map/cluster_map_plan.h"
 #include "engine/cluster/map/cluster_map_rules.h"
@@ -128,6 +129,8 @@ static void add_change(struct map_contents *draft, const struct map_change *chan
     *staged = *change;
     if (draft->protocol < PROTOCOL_INTEGRITY)
         staged->keyspace.former = (struct plain_terms){0};
+    /* Release 0.9 reads only a number. */
+    staged->keyspace.dw_is_w &= draft->protocol >= PROTOCOL_DEFAULTS;
     staged->member.standing = STANDING_JOINING;
     if (change->kind == MAP_PLACE)
         staged->member.name = change->name;
@@ -369,12 +372,55 @@ struct cluster_map *cluster_map_readdress(const struct cluster_map *map, uint64_
     return make(&draft, problem);
 }
 
+struct keyspace_config map_keyspace_raised(const struct keyspace_config *keyspace,
+                                           const struct bytes *keep_dw, uint32_t keep_count) {
+    bool keeps_dw = false;
+    for (uint32_t i = 0; i < keep_count; i++)
+        keeps_dw |= bytes_equal(keep_dw[i], keyspace->name);
+    return keyspace_config_raised(keyspace, keeps_dw);
+}
+
+/* Gives the keyspaces the defaults of PROTOCOL_DEFAULTS, also those of the plan. True if a promise
+ * changes by that. */
+static bool raise_keyspaces(struct map_contents *draft, const struct bytes *keep_dw,
+                            uint32_t keep_count) {
+    for (uint32_t i = 0; i < draft->staged_count; i++) {
+        if (draft->staged[i].kind == MAP_KEYSPACE)
+            draft->staged[i].keyspace =
+                map_keyspace_raised(&draft->staged[i].keyspace, keep_dw, keep_count);
+    }
+    map_draft_begin_next_keyspaces(draft);
+    bool changes = false;
+    for (uint32_t i = 0; i < draft->next_keyspace_count; i++) {
+        struct keyspace_config next =
+            map_keyspace_raised(&draft->next_keyspaces[i], keep_dw, keep_count);
+        changes |= !keyspace_promises_are_equal(&draft->next_keyspaces[i], &next);
+        draft->next_keyspaces[i] = next;
+    }
+    return changes;
+}
+
 struct cluster_map *cluster_map_upgrade(const struct cluster_map *map, uint32_t protocol,
+                                        const struct bytes *keep_dw, uint32_t keep_count,
                                         struct buffer *problem) {
-    if (protocol <= cluster_map_contents(map)->protocol)
+    const struct map_contents *now = cluster_map_contents(map);
+    if (protocol <= now->protocol)
         return refuse(problem, "the cluster's version can only rise");
     struct map_contents draft = map_draft_of(map);
     draft.protocol = protocol;
+    if (now->protocol >= PROTOCOL_DEFAULTS || protocol < PROTOCOL_DEFAULTS)
+        return make(&draft, problem);
+    if (!raise_keyspaces(&draft, keep_dw, keep_count)) {
+        if (now->next_keyspace_count == 0)
+            map_draft_take_next_keyspaces(&draft);
+        return make(&draft, problem);
+    }
+    if (now->is_joint) {
+        map_draft_deinit(&draft);
+        return refuse(problem, "the last change is about to end: try again in a second");
+    }
+    map_draft_place(&draft, now);
+    map_draft_settle(&draft, false);
     return make(&draft, problem);
 }
 

@@ -79,9 +79,15 @@ MUST_USE struct cluster_map *cluster_map_readdress(const struct cluster_map *map
                                                    struct bytes client_address,
                                                    struct buffer *problem);
 
-/* Raises the cluster's version. Nothing moves, so this needs no plan. */
+/* Raises the cluster's version. With PROTOCOL_DEFAULTS, keyspaces begin to change as
+ * keyspace_config_raised() says. Those named in `keep_dw` keep `dw: 0`. No partition gets other
+ * owners, so this needs no plan. */
 MUST_USE struct cluster_map *cluster_map_upgrade(const struct cluster_map *map, uint32_t protocol,
+                                                 const struct bytes *keep_dw, uint32_t keep_count,
                                                  struct buffer *problem);
+/* What that makes of one keyspace. */
+struct keyspace_config map_keyspace_raised(const struct keyspace_config *keyspace,
+                                           const struct bytes *keep_dw, uint32_t keep_count);
 
 /* What an operator has found of a member. */
 struct map_fate {

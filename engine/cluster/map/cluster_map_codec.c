@@ -54,6 +54,15 @@ bool map_sets_added(const struct map_contents *contents, uint32_t number) {
     return false;
 }
 
+bool map_has_dw_as_word(const struct map_contents *contents) {
+    for (uint32_t i = 0; i < count_keyspace_places(contents); i++) {
+        const struct keyspace_config *keyspace = keyspace_at(contents, i);
+        if (keyspace != NULL && (keyspace->dw_is_w || keyspace->former.dw == DW_STORED_AS_W))
+            return true;
+    }
+    return false;
+}
+
 bool map_is_wide(const struct map_contents *contents) {
     bool is_wide = false;
     for (uint32_t i = 0; i < count_keyspace_places(contents); i++) {
@@ -102,8 +111,8 @@ static void put_member(const struct map_member *member, struct buffer *to) {
 static void put_keyspace(const struct keyspace_config *keyspace, struct buffer *to) {
     buffer_put_bytes(to, keyspace->prefix);
     buffer_put_bytes(to, keyspace->name);
-    const uint8_t numbers[] = {keyspace->n,  keyspace->r,  keyspace->w,
-                               keyspace->dw, keyspace->pr, keyspace->pw};
+    const uint8_t numbers[] = {keyspace->n,  keyspace->r, keyspace->w, keyspace_stored_dw(keyspace),
+                               keyspace->pr, keyspace->pw};
     buffer_append(to, bytes_of(numbers, sizeof numbers));
     buffer_put_u8(
         to, (uint8_t)((keyspace->sloppy ? FLAG_SLOPPY : 0) | (keyspace->strict ? FLAG_STRICT : 0) |
@@ -266,6 +275,7 @@ static void take_keyspace(struct reader *from, struct keyspace_config *keyspace)
                                 &keyspace->dw, &keyspace->pr, &keyspace->pw};
     for (uint32_t i = 0; i < sizeof numbers / sizeof *numbers; i++)
         *numbers[i] = reader_u8(from);
+    keyspace_take_stored_dw(keyspace, keyspace->dw);
     uint8_t flags = reader_u8(from);
     keyspace->sloppy = (flags & FLAG_SLOPPY) != 0;
     keyspace->strict = (flags & FLAG_STRICT) != 0;

@@ -22,6 +22,8 @@
 bool map_sets_added(const struct map_contents *contents, uint32_t number);
 /* Whether such a keyspace has more than eight replicas, or a partition as many owners. */
 bool map_is_wide(const struct map_contents *contents);
+/* Whether some keyspace, also a next or staged one, has `dw: w`. */
+bool map_has_dw_as_word(const struct map_contents *contents);
 /* The lengths of texts and the counts must keep their bounds. */
 void map_contents_encode(const struct map_contents *contents, struct buffer *to);
 /* False when the bytes are damaged, or of another format. Says nothing of whether the contents make

@@ -36,12 +36,16 @@ static bool needs_entry(const struct map_contents *draft, struct key_scope all,
            !keyspace_promises_are_equal(there, elsewhere);
 }
 
+void map_draft_begin_next_keyspaces(struct map_contents *draft) {
+    if (draft->next_keyspace_count > 0)
+        return;
+    draft->next_keyspace_count = draft->keyspace_count;
+    memcpy(draft->next_keyspaces, draft->keyspaces,
+           draft->keyspace_count * sizeof *draft->keyspaces);
+}
+
 void map_draft_set_keyspace(struct map_contents *draft, const struct keyspace_config *keyspace) {
-    if (draft->next_keyspace_count == 0) {
-        draft->next_keyspace_count = draft->keyspace_count;
-        memcpy(draft->next_keyspaces, draft->keyspaces,
-               draft->keyspace_count * sizeof *draft->keyspaces);
-    }
+    map_draft_begin_next_keyspaces(draft);
     bool spans_databases = keyspace->database == SCOPE_ALL_DATABASES && keyspace->prefix.size > 0;
     struct keyspace_config entry = *keyspace;
     for (entry.database = SCOPE_DATABASE_0; entry.database < SCOPE_DATABASES_END;

@@ -23,5 +23,7 @@ void map_draft_set_keyspace(struct map_contents *draft, const struct keyspace_co
 MUST_USE bool map_draft_settle_keyspaces(struct map_contents *draft, struct buffer *problem);
 /* All partitions have moved: what was to come is there. */
 void map_draft_take_next_keyspaces(struct map_contents *draft);
+/* Unless there are next keyspaces, those in force become the next ones too. */
+void map_draft_begin_next_keyspaces(struct map_contents *draft);
 
 #endif

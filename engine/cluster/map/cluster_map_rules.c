@@ -305,6 +305,9 @@ static bool added_are_allowed(const struct map_contents *contents, struct buffer
         text_append_u64(problem, keyspace_added_since(i));
         return complain(problem, ": run `dunlin cluster upgrade` first");
     }
+    if (contents->protocol < PROTOCOL_DEFAULTS && map_has_dw_as_word(contents))
+        return complain(problem, "`dw: w` needs the cluster's version 14: run `dunlin cluster "
+                                 "upgrade` first");
     return true;
 }
 

@@ -25,7 +25,7 @@ void map_describe_keyspace(const struct keyspace_config *keyspace, struct buffer
         text_append_u64(to, keyspace->n);
     append_quorum(to, ", r ", keyspace->r, keyspace->r_place);
     append_quorum(to, ", w ", keyspace->w, keyspace->w_place);
-    if (keyspace->dw > 0)
+    if (!keyspace->dw_is_w)
         append_figure(to, ", dw ", keyspace->dw);
     if (keyspace->pr > 0)
         append_figure(to, ", pr ", keyspace->pr);

@@ -70,13 +70,44 @@ void keyspaces_take(struct node *node, const struct keyspace_terms *terms, uint3
     publish(node, count);
 }
 
-void keyspaces_take_configured(struct node *node, const struct keyspace_config *configs,
-                               uint32_t count) {
+static void take_first(struct node *node, const struct keyspace_config *configs, uint32_t count) {
     struct keyspace_terms terms[NODE_KEYSPACES_MAX];
     for (uint32_t i = 0; i < count; i++)
         terms[i] = (struct keyspace_terms){configs[i], configs[i],
                                            keyspace_first_class(configs, count, configs[i].n)};
     keyspaces_take(node, terms, count, false);
+}
+
+void keyspaces_take_configured(struct node *node, const struct keyspace_config *configs,
+                               uint32_t count) {
+    struct keyspace_config *kept = arena_allocate(&node->memory, count * sizeof *kept);
+    for (uint32_t i = 0; i < count; i++)
+        kept[i] = copy(node, &configs[i]);
+    node->configured = (struct configured_keyspaces){.items = kept, .count = count};
+    take_first(node, kept, count);
+}
+
+uint32_t keyspaces_of_old_cluster(const struct keyspace_config *configs, uint32_t count,
+                                  bool are_built_in, struct keyspace_config *old) {
+    for (uint32_t i = 0; i < count; i++)
+        old[i] = keyspace_config_of_old_cluster(&configs[i]);
+    return are_built_in ? 1 : count;
+}
+
+bool keyspaces_follow_founding(struct node *node, bool may_be_new) {
+    struct configured_keyspaces *file = &node->configured;
+    if (file->is_of_old_cluster != may_be_new)
+        return false;
+    file->is_of_old_cluster = !may_be_new;
+    struct keyspace_config old[NODE_KEYSPACES_MAX];
+    uint32_t count =
+        keyspaces_of_old_cluster(file->items, file->count, node->config.omits_keyspaces, old);
+    bool differ = count != file->count;
+    for (uint32_t i = 0; i < count; i++)
+        differ |= !keyspace_configs_are_equal(&old[i], &file->items[i]);
+    if (differ)
+        take_first(node, may_be_new ? file->items : old, may_be_new ? file->count : count);
+    return differ;
 }
 
 void keyspaces_list(const struct node *node, struct keyspace_config *keyspaces) {

@@ -21,6 +21,13 @@ void keyspaces_take_configured(struct node *node, const struct keyspace_config *
 /* `is_joint`: reads keep the promises after the change already (moving.h). */
 void keyspaces_take(struct node *node, const struct keyspace_terms *terms, uint32_t count,
                     bool is_joint);
+/* Under the first map, a file means what it meant to the release that founded the cluster. True
+ * if other keyspaces are in force now. */
+bool keyspaces_follow_founding(struct node *node, bool may_be_new);
+/* Fills `old` with what a file's keyspaces mean in a cluster of release 0.9, and returns their
+ * number. Of the built-in ones, such a cluster has only the first. */
+uint32_t keyspaces_of_old_cluster(const struct keyspace_config *configs, uint32_t count,
+                                  bool are_built_in, struct keyspace_config *old);
 /* Fills `keyspaces` with those in force, in the order of a map. */
 void keyspaces_list(const struct node *node, struct keyspace_config *keyspaces);
 /* Equal on two nodes that treat every key alike. Never 0. */

@@ -152,6 +152,26 @@ static uint8_t number_of(const struct quorum *plan, const struct keyspace_config
                                                                         : config->w;
 }
 
+/* The keyspace's dw. The word `w` leaves it to sync_all_counted(). */
+static uint8_t dw_of(const struct keyspace_config *config) {
+    return config->dw_is_w ? 0 : config->dw;
+}
+
+static void raise_to(uint8_t *quorum, uint8_t least) {
+    *quorum = *quorum > least ? *quorum : least;
+}
+
+/* For `dw: w`: only synced copies count for W, whoever has chosen it. */
+static void sync_all_counted(const struct quorum_site *site, struct quorum *plan) {
+    raise_to(&plan->dw, plan->w);
+    raise_to(&plan->sides[0].dw, plan->sides[0].w);
+    raise_to(&plan->sides[1].dw, plan->sides[1].w);
+    if (plan->centres.count == 0)
+        return;
+    plan->centres.must_sync = true;
+    plan->own = quorum_places_of(plan, site->self);
+}
+
 static void read_from_majority(const struct keyspace_config *config, uint8_t readers,
                                struct quorum *plan) {
     struct centre_quorums *centres = &plan->centres;
@@ -168,7 +188,7 @@ static struct side_quorum side_of(const struct quorum *plan, const struct keyspa
                                   uint32_t owners, uint8_t replicas) {
     struct side_quorum side = {.owners = owners};
     (void)choose_quorum(plan->wished.w, number_of(plan, config, replicas), replicas, &side.w);
-    (void)choose_quorum(plan->wished.dw, config->dw, replicas, &side.dw);
+    (void)choose_quorum(plan->wished.dw, dw_of(config), replicas, &side.dw);
     (void)choose_quorum(plan->wished.pw, config->pw, replicas, &side.pw);
     return side;
 }
@@ -194,7 +214,8 @@ static bool choose_numbers(const struct placement *place, uint8_t left_out, stru
     fits &= choose_write_quorum(
         wished->w, number_of(plan, before, without(place->before, left_out)),
         number_of(plan, after, without(place->after, left_out)), place, left_out, &plan->w);
-    fits &= choose_write_quorum(wished->dw, before->dw, after->dw, place, left_out, &plan->dw);
+    fits &=
+        choose_write_quorum(wished->dw, dw_of(before), dw_of(after), place, left_out, &plan->dw);
     fits &= choose_write_quorum(wished->pw, before->pw, after->pw, place, left_out, &plan->pw);
     return fits;
 }
@@ -222,6 +243,8 @@ bool quorum_plan(struct quorum *quorum, const struct quorum_site *site,
         if (wished->w == QUORUM_DEFAULT)
             choose_for_write(&sorted, keyspace->before.w_place, keyspace->after.w_place, quorum);
     }
+    if (wished->dw == QUORUM_DEFAULT && (keyspace->before.dw_is_w || keyspace->after.dw_is_w))
+        sync_all_counted(site, quorum);
     if (wished->needs_majority)
         read_from_majority(&keyspace->config, without(place->replicas, left_out), quorum);
     return fits;

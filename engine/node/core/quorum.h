@@ -7,7 +7,7 @@
  *     r, w     answers that a read waits for, and a write. With r + w > n every read meets
  *              every acknowledged write on some owner, unless fallbacks have answered
  *     pr, pw   so many of these answers must come from owners
- *     dw       so many must have the write on disk
+ *     dw       so many must have the write on disk. By default all that count for w
  *
  * The keyspace gives these numbers, and a request may wish for others. Where n names data centres,
  * r and w may also be a word:
@@ -65,6 +65,7 @@ struct centre_quorums {
     uint8_t r[RING_LIST_MAX], w[RING_LIST_MAX]; /* by data centre; 0: none need answer there */
     bool reads_own;                             /* only replicas in `own` count for a read's `r` */
     uint8_t own;
+    bool must_sync; /* only synced copies count for `w` here */
 };
 
 /* While a partition moves: so many of those that were its owners, or of those that will be. */
@@ -85,7 +86,7 @@ struct quorum {
     uint32_t readers;              /* the owners that answer reads, and mint if they can */
     uint32_t witnesses;            /* The places that every read must hear too (changeover.h). */
     uint32_t left_out;             /* The places among the first n that count as no replicas. */
-    uint32_t own;                  /* the place of this node, if there are sides */
+    uint32_t own;                  /* the place of this node, for sides and for `must_sync` */
     struct side_quorum sides[2];   /* of the owners before, and of the next ones */
     struct centre_quorums centres; /* last; all zero if its count is */
 };

@@ -44,6 +44,9 @@ struct cluster_map *founding_map(const struct node *node, struct buffer *problem
         contents.partitions[i] = partition_of(node, (uint16_t)i);
     contents.keyspaces = memory_allocate(contents.keyspace_count * sizeof *contents.keyspaces);
     keyspaces_list(node, contents.keyspaces);
+    /* While the version is not known, release 0.9 must be able to read the map. */
+    for (uint32_t i = 0; contents.protocol < PROTOCOL_DEFAULTS && i < contents.keyspace_count; i++)
+        contents.keyspaces[i] = keyspace_config_of_old_cluster(&contents.keyspaces[i]);
     struct cluster_map *map = cluster_map_make(&contents, problem);
     memory_release(contents.members);
     memory_release(contents.partitions);

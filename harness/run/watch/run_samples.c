@@ -259,15 +259,6 @@ static bool has_ordered_update(const struct history *history) {
     return false;
 }
 
-static bool has_old_program(const struct scenario *scenario) {
-    bool has = false;
-    for (uint32_t i = 0; i < scenario->cluster.node_count; i++)
-        has |= scenario->cluster.nodes[i].old_program;
-    for (uint32_t i = 0; i < scenario->fault_count; i++)
-        has |= scenario->faults[i].kind == FAULT_DOWNGRADE;
-    return has;
-}
-
 static bool has_removed_member(const struct history *history) {
     bool has = false;
     for (uint32_t i = 0; i < history->scenario->cluster.node_count; i++)
@@ -331,7 +322,7 @@ const char *run_missing_sample(const struct run *run, enum oracle oracle) {
     case ORACLE_ISOLATION:
         return unless(all[FIGURE_IMPOSTOR_GREETINGS], "handshake of a copy or a foreign node");
     case ORACLE_VERSIONS:
-        return unless(has_old_program(run->scenario), "old program");
+        return unless(scenario_has_old_program(run->scenario), "old program");
     case ORACLE_AVAILABILITY:
         return unless(all[FIGURE_REQUESTS_JUDGED], "request that had to succeed");
     case ORACLE_REPEATED_WORK:

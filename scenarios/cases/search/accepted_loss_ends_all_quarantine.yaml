@@ -8,6 +8,7 @@ duration: 23388557537ns
 converge_within: 218400ms
 seed_offset: 201398
 cluster:
+  checks_strict: false
   nodes: 4
   keyspace:
     n: 3

@@ -10,7 +10,7 @@ converge_within: 90s
 cluster:
   nodes: 4
   founders: 3
-  keyspace: {n: 1, r: 1, w: 1, sloppy: false}
+  keyspace: {n: 1, r: 1, w: 1, sloppy: false, dw: 0}
   partitions: 8
   anti_entropy_interval: 1s
   store: {memtable: 8KiB, block: 512, cache: 2KiB}

@@ -19,7 +19,7 @@ cluster:
     w: 1
     dw: 0
   keyspaces:
-    - {name: other, prefix: "other:", n: 3, r: 3, w: 2, sloppy: false, strict: false}
+    - {name: other, prefix: "other:", n: 3, r: 3, w: 2, sloppy: false, strict: false, dw: 0}
   node_settings:
     - {nodes: all, datacentre: west}
     - {nodes: "random:3", datacentre: east}

@@ -6,7 +6,7 @@
 name: client_comes_before_the_start
 duration: 2s
 converge_within: 10s
-cluster: {partitions: 64, nodes: 3}
+cluster: {partitions: 64, nodes: 3, keyspace: {dw: 0}}
 clients:
   - {count: 4, node: any, rate: 100}
 faults:

@@ -14,6 +14,7 @@ cluster:
   store: {sync: always}
   request_timeout: 400ms
   gossip_interval: 100ms
+  keyspace: {dw: 0}
   suspect_after: 400ms
 disk: {bandwidth: 40KiB}
 clients:

@@ -11,7 +11,7 @@ duration: 2s
 cluster:
   partitions: 64
   nodes: 3
-  keyspace: {n: 3, r: 1, w: 3, sloppy: false}
+  keyspace: {n: 3, r: 1, w: 3, sloppy: false, dw: 0}
   store: {memtable: 8KiB, table: 4KiB, log_segment: 8KiB, compression: none}
 disk: {queue_depth: 4}
 clients:

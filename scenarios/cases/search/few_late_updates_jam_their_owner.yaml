@@ -11,7 +11,7 @@ duration: 1175700us
 seed_offset: 1898
 cluster:
   nodes: 3
-  keyspace: {n: 3, r: 2, w: 2, sloppy: true}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: true, dw: 0}
   request_timeout: 413ms
   hedge_after: 0
   gossip_interval: 100ms

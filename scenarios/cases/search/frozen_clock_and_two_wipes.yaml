@@ -8,6 +8,7 @@ seed_offset: 716286
 duration: 4475ms
 converge_within: 255600ms
 cluster:
+  checks_strict: false
   nodes: 3
   keyspace:
     n: 3

@@ -9,7 +9,7 @@ duration: 6s
 cluster:
   nodes: 4
   founders: 4
-  keyspace: {sloppy: true, n: 3, r: 2, w: 2}
+  keyspace: {sloppy: true, n: 3, r: 2, w: 2, dw: 0}
   partitions: 2
   request_timeout: 150ms
   gossip_interval: 80ms

@@ -7,9 +7,10 @@ name: local_read_as_its_centre_is_left
 duration: 900200us
 seed_offset: 565918
 cluster:
+  checks_strict: false
   nodes: 6
   founders: 6
-  keyspace: {n: {east: 2}, sloppy: false, strict: true, r: local, w: local}
+  keyspace: {n: {east: 2}, sloppy: false, strict: true, r: local, w: local, dw: 0}
   node_settings:
     - {nodes: all, datacentre: west}
     - {nodes: "n1 n2", datacentre: east}

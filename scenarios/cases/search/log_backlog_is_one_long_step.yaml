@@ -5,7 +5,7 @@
 # + store->log->bytes_written
 name: log_backlog_is_one_long_step
 duration: 1s
-cluster: {partitions: 64, nodes: 1}
+cluster: {partitions: 64, nodes: 1, keyspace: {dw: 0}}
 disk: {write_latency: 100ms}
 clients:
   - {count: 8, rate: 500, start: 500ms, stop: 750ms, value_size: 60KiB, mix: {set: 1}}

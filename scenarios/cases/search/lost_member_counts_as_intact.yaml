@@ -8,7 +8,7 @@ duration: 632ms
 converge_within: 180s
 cluster:
   nodes: 3
-  keyspace: {sloppy: true, strict: false, atomicity: best_effort, n: 3, r: 3, w: 2, pw: 1}
+  keyspace: {sloppy: true, strict: false, atomicity: best_effort, n: 3, r: 3, w: 2, pw: 1, dw: 0}
   keyspaces:
     - {name: agreed, prefix: "c:", linearizable: true, n: 3, atomicity: best_effort}
   node_settings:

@@ -7,10 +7,11 @@ name: new_disk_seems_the_older_one
 duration: 35ms
 converge_within: 180s
 cluster:
+  checks_strict: false
   nodes: 5
-  keyspace: {sloppy: true, strict: true, atomicity: best_effort, n: 2, r: 1, w: 1}
+  keyspace: {sloppy: true, strict: true, atomicity: best_effort, n: 2, r: 1, w: 1, dw: 0}
   keyspaces:
-    - {name: registers, prefix: "r:", sloppy: false, strict: true, n: 3, r: 2, w: 2}
+    - {name: registers, prefix: "r:", sloppy: false, strict: true, n: 3, r: 2, w: 2, dw: 0}
   node_settings:
     - {nodes: all, datacentre: west}
     - {nodes: n1, datacentre: east}

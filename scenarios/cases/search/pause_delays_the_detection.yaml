@@ -8,7 +8,7 @@ duration: 2170ms
 seed_offset: 456333
 cluster:
   nodes: 4
-  keyspace: {n: 3, r: 2, w: 2, sloppy: true}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: true, dw: 0}
   request_timeout: 200ms
   gossip_interval: 100ms
   suspect_after: 300ms

@@ -8,7 +8,7 @@ name: power_fails_as_sync_always_starts
 duration: 2s
 cluster:
   nodes: 2
-  keyspace: {n: 2, r: 1, w: 2}
+  keyspace: {n: 2, r: 1, w: 2, dw: 0}
   partitions: 1
   store: {sync: interval, sync_interval: 10s}
 disk: {unsynced: lost, sync_latency: {low: 40ms}}

@@ -9,9 +9,10 @@ duration: 1210ms
 converge_within: 120s
 cluster:
   keyspaces:
-    - {name: other, prefix: "other:", n: 2}
+    - {name: other, prefix: "other:", n: 2, dw: 0}
   gossip_interval: 100ms
   nodes: 5
+  keyspace: {dw: 0}
   founders: 3
 clients:
   - {name: other, count: 1, key_prefix: "other:"}

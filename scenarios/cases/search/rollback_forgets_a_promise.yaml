@@ -8,10 +8,10 @@ duration: 7435033743ns
 converge_within: 120s
 seed_offset: 247141
 cluster:
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
   keyspaces:
     - {name: locks, prefix: "lock:", linearizable: true}
-    - {name: other, prefix: "other:", n: 2, r: 1, w: 2}
+    - {name: other, prefix: "other:", n: 2, r: 1, w: 2, dw: 0}
   partitions: 8
   request_timeout: 18750us
   gossip_interval: 100ms

@@ -11,6 +11,7 @@ seed_offset: 594433
 duration: 3643615557ns
 converge_within: 348s
 cluster:
+  checks_strict: false
   limits: {inline_value: 2KiB}
   nodes: 2
   keyspace: {n: 2, r: 1, w: 2, dw: 2, pr: 0, pw: 0, sloppy: false, strict: true}

@@ -8,7 +8,7 @@ duration: 6s
 seed_offset: 359482
 cluster:
   nodes: 5
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
   request_timeout: 586ms
   gossip_interval: 100ms
   suspect_after: 341ms

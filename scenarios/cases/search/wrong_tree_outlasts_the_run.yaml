@@ -6,7 +6,7 @@
 name: wrong_tree_outlasts_the_run
 duration: 1s
 converge_within: 20s
-cluster: {nodes: 2, partitions: 4, keyspace: {n: 1, r: 1, w: 1, sloppy: false}}
+cluster: {nodes: 2, partitions: 4, keyspace: {n: 1, r: 1, w: 1, sloppy: false, dw: 0}}
 clients:
   - {rate: 100, keys: 10, mix: {set: 1}}
 faults:

@@ -70,7 +70,9 @@ static void add_keyspace(struct buffer *list, const struct keyspace_config *keys
     }
     text_append(&group, "].");
     buffer_put_u8(&group, 0);
-    add_table(list, (const char *)group.data, &KEYSPACE_TABLE, keyspace);
+    /* Members of release 0.9 compare these values too. */
+    struct keyspace_config old = keyspace_config_of_old_cluster(keyspace);
+    add_table(list, (const char *)group.data, &KEYSPACE_TABLE, &old);
     buffer_deinit(&group);
 }
 

@@ -10,7 +10,6 @@
 #include "server/daemon/config/daemon_rows.h"
 #include "server/daemon/config/tiny_settings.h"
 #include "server/memory/machine_memory.h"
-#include "server/plan/strict_warnings.h"
 #include "server/text/quoting.h"
 #include "server/tls/tls_rehearsal.h"
 #include "server/yaml/config_file.h"
@@ -133,8 +132,6 @@ static void apply_keyspaces(struct settings *settings, struct server_config *con
             !keyspace_config_read(&config->keyspaces[i], &file->keyspaces[i], &problem))
             config_refuse_setting(&settings->problem, settings->text, group, &problem);
         has_default |= keyspace_is_default(&config->keyspaces[i]);
-        strict_warnings_append(&config->keyspaces[i], config->node.store.sync == STORE_SYNC_ALWAYS,
-                               &config->warnings);
     }
     config->node.omits_keyspaces = file->keyspaces_count == 0;
     if (config->node.omits_keyspaces)

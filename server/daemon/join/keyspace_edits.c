@@ -3,6 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "engine/cluster/map/cluster_map_codec.h"
+#include "engine/node/core/keyspaces.h"
 #include "server/daemon/join/founders_maps.h"
 #include "server/daemon/join/join.h"
 #include "server/daemon/join/map_copy.h"
@@ -41,9 +42,21 @@ static struct keyspace_list list_of(const struct keyspace_config *keyspaces, uin
     return list;
 }
 
-/* The built-in `cas:` is the last one, and a cluster of an earlier version does not have it. */
-static uint32_t count_in_force(const struct node_config *config, uint32_t version) {
-    return config->keyspace_count - (config->omits_keyspaces && version < PROTOCOL_DEFAULTS);
+/* What the file means in a cluster of this version. */
+static struct keyspace_list in_force(const struct node_config *config, uint32_t version) {
+    struct keyspace_list list = {.count = config->keyspace_count};
+    if (version >= PROTOCOL_DEFAULTS)
+        memcpy(list.items, config->keyspaces, list.count * sizeof *list.items);
+    else
+        list.count = keyspaces_of_old_cluster(config->keyspaces, list.count,
+                                              config->omits_keyspaces, list.items);
+    return list;
+}
+
+static struct keyspace_list list_of_file(const struct node_config *config, uint32_t version,
+                                         bool is_for_founding) {
+    struct keyspace_list all = in_force(config, version);
+    return list_of(all.items, all.count, is_for_founding);
 }
 
 static const struct keyspace_config *find(const struct keyspace_list *list,
@@ -86,7 +99,8 @@ void keyspace_edits_remember(const struct server_config *config, const struct no
     char path[PATH_MAX];
     struct buffer now = {0}, found = {0};
     buffer_put_u32(&now, version);
-    map_keyspaces_encode(config->node.keyspaces, count_in_force(&config->node, version), &now);
+    struct keyspace_list file = in_force(&config->node, version);
+    map_keyspaces_encode(file.items, file.count, &now);
     buffer_put_u32(&now, checksum32(buffer_bytes(&now)));
     bool is_there = whole_file_read(name_file(config, path), &found) &&
                     bytes_equal(buffer_bytes(&found), buffer_bytes(&now));
@@ -155,11 +169,13 @@ static bool allows_removal(const struct keyspace_list *cluster, const struct key
     return problem->size == 0;
 }
 
+/* `before` and `as_before` are in the terms of the version at the last start, the other two in
+ * those of the cluster's. */
 static bool allows_edits(const struct keyspace_list *cluster, const struct keyspace_list *before,
-                         const struct keyspace_list *file, bool has_first_map,
-                         struct buffer *problem) {
-    for (uint32_t i = 0; i < file->count; i++) {
-        if (has(before, &file->items[i]) || has(cluster, &file->items[i]))
+                         const struct keyspace_list *file, const struct keyspace_list *as_before,
+                         bool has_first_map, struct buffer *problem) {
+    for (uint32_t i = 0; i < as_before->count; i++) {
+        if (has(before, &as_before->items[i]) || has(cluster, &file->items[i]))
             continue;
         explain(cluster, &file->items[i], "was edited, and differs from the cluster's", problem);
         return false;
@@ -210,8 +226,9 @@ static bool agrees(const struct node_config *config, const struct memory *memory
     uint32_t version = memory->version == 0 && is_first && map ? map->protocol : memory->version;
     struct keyspace_list before =
         list_of(memory->contents.keyspaces, memory->contents.keyspace_count, is_first);
+    struct keyspace_list as_before = list_of_file(config, version, is_first);
     struct keyspace_list file =
-        list_of(config->keyspaces, count_in_force(config, version), is_first);
+        is_first ? as_before : list_of_file(config, map->protocol, is_first);
     struct keyspace_list cluster = before;
     if (map != NULL) {
         uint32_t count;
@@ -219,7 +236,7 @@ static bool agrees(const struct node_config *config, const struct memory *memory
         cluster = list_of(targets, count, true);
     }
     if (version != 0 &&
-        !allows_edits(&cluster, is_first ? &cluster : &before, &file, is_first, why))
+        !allows_edits(&cluster, is_first ? &cluster : &before, &file, &as_before, is_first, why))
         return false;
     if (!is_first && !config->omits_keyspaces)
         warn_of_ignored(&cluster, &file, version != 0);
@@ -267,8 +284,34 @@ static bool has_plain_prefixes(const struct server_config *config, struct buffer
     return true;
 }
 
+/* A founder that has lost its disk founds nothing while another one answers. */
+static bool would_found(const struct server_config *config) {
+    if (config->join.count > 0 || directory_has_entries(config->directory))
+        return false;
+    struct founders_maps maps = founders_maps_ask(config);
+    bool is_alone = maps.count == 0;
+    founders_maps_deinit(&maps);
+    return is_alone;
+}
+
+/* A cluster of release 0.9 may have keyspaces that contradict their `strict`, and still starts. */
+static bool founds_only_sound_keyspaces(const struct server_config *config,
+                                        struct buffer *problem) {
+    struct setting_problem wrong = {0};
+    uint32_t i = 0;
+    while (i < config->node.keyspace_count &&
+           keyspace_strict_is_sound(&config->node.keyspaces[i], &wrong))
+        i++;
+    bool is_refused = i < config->node.keyspace_count && would_found(config);
+    if (is_refused)
+        append_format(problem, "keyspaces[%u].%s: %.*s", i, wrong.key, (int)wrong.why.size,
+                      (const char *)wrong.why.data);
+    buffer_deinit(&wrong.why);
+    return !is_refused;
+}
+
 bool keyspace_edits_are_allowed(const struct server_config *config, struct buffer *problem) {
-    if (!has_plain_prefixes(config, problem))
+    if (!has_plain_prefixes(config, problem) || !founds_only_sound_keyspaces(config, problem))
         return false;
     char path[PATH_MAX];
     struct buffer bytes = {0}, why = {0};

@@ -8,6 +8,7 @@
 #include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/text/json_values.h"
+#include "server/tools/cluster/upgrade_notice.h"
 #include "server/tools/cluster/view/cluster_options.h"
 #include "server/tools/cluster/view/cluster_versions.h"
 
@@ -16,11 +17,14 @@
 #include <string.h>
 
 static const char USAGE[] =
-    "usage: dunlin cluster upgrade [--check] [--wait [TIME]] [OPTIONS]\n"
+    "usage: dunlin cluster upgrade [--check] [--keep-dw KEYSPACE] [--wait [TIME]] [OPTIONS]\n"
     "\n"
     "Raises the cluster's version, once every member runs a program that speaks a newer one.\n"
     "That switches the new features on. Until then any node can go back to the older program;\n"
     "afterwards none can. All members must be up.\n"
+    "\n"
+    "It first prints what changes, and what that costs. Keyspaces with dw=0 get dw=w, so that a\n"
+    "power cut loses no acknowledged write. Use --check to read that before you decide.\n"
     "\n" OPTIONS_HERE "\n"
     "exit code:\n"
     "  0  it is raised, could be (--check), or is the newest already\n"
@@ -30,6 +34,7 @@ static const char USAGE[] =
     "\n"
     "examples:\n"
     "  dunlin cluster upgrade --check\n"
+    "  dunlin cluster upgrade --keep-dw default\n"
     "  dunlin cluster upgrade --address 10.0.0.1:7000 --wait 5m\n";
 
 enum { EXIT_NOT_READY = 3, PAUSE_MILLISECONDS = 200, SPREAD_MILLISECONDS = 10000 };
@@ -37,12 +42,20 @@ enum { EXIT_NOT_READY = 3, PAUSE_MILLISECONDS = 200, SPREAD_MILLISECONDS = 10000
 enum outcome { OUTCOME_NEWEST, OUTCOME_READY, OUTCOME_RAISED, OUTCOME_NOT_READY, OUTCOME_FAILED };
 static const char *const OUTCOME_NAMES[] = {"newest", "ready", "raised", "not ready", "failed"};
 
+/* The names of the keyspaces that keep `dw: 0`. */
+struct kept_keyspaces {
+    struct bytes names[MAP_KEYSPACES_MAX];
+    uint32_t count;
+};
+
 struct upgrade {
     struct change_client client;
     struct cluster_view view;
     uint32_t before; /* the version that the map had */
     uint32_t target; /* the newest that this program and some member speak */
     bool went_by_files;
+    const struct kept_keyspaces *kept;
+    struct upgrade_notice notice;
     enum outcome outcome;
 };
 
@@ -146,8 +159,27 @@ static enum outcome await_members(struct upgrade *upgrade, const struct cluster_
 
 static struct cluster_map *raise_map(const struct cluster_map *map, const void *wanted,
                                      struct buffer *problem) {
-    uint32_t target = *(const uint32_t *)wanted;
-    return cluster_map_protocol(map) >= target ? NULL : cluster_map_upgrade(map, target, problem);
+    const struct upgrade *upgrade = wanted;
+    if (cluster_map_protocol(map) >= upgrade->target)
+        return NULL;
+    return cluster_map_upgrade(map, upgrade->target, upgrade->kept->names, upgrade->kept->count,
+                               problem);
+}
+
+static enum outcome write_notice(struct upgrade *upgrade) {
+    struct buffer problem = {0};
+    bool is_written =
+        upgrade_notice_write(&upgrade->notice, cluster_map_contents(upgrade->client.map),
+                             upgrade->kept->names, upgrade->kept->count, &problem);
+    buffer_put_u8(&problem, 0);
+    enum outcome outcome = is_written ? OUTCOME_READY : fail(upgrade, (const char *)problem.data);
+    buffer_deinit(&problem);
+    return outcome;
+}
+
+static bool changes_keyspaces(const struct upgrade *upgrade) {
+    return upgrade->client.map != NULL &&
+           cluster_map_contents(upgrade->client.map)->next_keyspace_count > 0;
 }
 
 static bool has_spread(const struct upgrade *upgrade) {
@@ -160,11 +192,16 @@ static bool has_spread(const struct upgrade *upgrade) {
     return true;
 }
 
-/* Whoever runs next may use the new features through any node. */
+/* Whoever runs next may use the new features through any node. In a large cluster the change of the
+ * keyspaces ends later. */
 static enum outcome raise_version(struct upgrade *upgrade) {
-    if (!change_client_edit(&upgrade->client, raise_map, &upgrade->target))
+    if (!change_client_edit(&upgrade->client, raise_map, upgrade))
         return OUTCOME_FAILED;
     uint64_t until = change_milliseconds_now() + SPREAD_MILLISECONDS;
+    while (change_client_read(&upgrade->client) && changes_keyspaces(upgrade) &&
+           change_milliseconds_now() < until)
+        (void)poll(NULL, 0, PAUSE_MILLISECONDS);
+    until = change_milliseconds_now() + SPREAD_MILLISECONDS;
     for (ask_all(upgrade); !has_spread(upgrade) && change_milliseconds_now() < until;
          ask_all(upgrade))
         (void)poll(NULL, 0, PAUSE_MILLISECONDS);
@@ -216,6 +253,9 @@ static void print_text(const struct upgrade *upgrade) {
     case OUTCOME_RAISED:
         printf("The cluster is at version %u now. No node can go back to an older program.\n",
                upgrade->target);
+        if (changes_keyspaces(upgrade))
+            puts("Writes keep the new settings already. Reads follow when the replicas have "
+                 "compared\ntheir keys: `dunlin cluster status` shows that.");
         print_obstacles(upgrade);
         break;
     case OUTCOME_NOT_READY:
@@ -251,17 +291,23 @@ static void print_json(const struct upgrade *upgrade) {
                        {"problem", json_of_text(problem)},
                        {"cluster_version", json_of_known(upgrade->before != 0, version)},
                        {"target_version", json_of_known(upgrade->target != 0, upgrade->target)},
-                       {"nodes", nodes}));
+                       {"changes", upgrade_notice_json(&upgrade->notice)}, {"nodes", nodes}));
 }
 
 /* --- the command line ------------------------------------------------------------------------- */
 
-static int run(const struct cluster_options *options, bool only_checks) {
-    struct upgrade upgrade = {.client = {.access = &options->access}};
+static int run(const struct cluster_options *options, const struct kept_keyspaces *kept,
+               bool only_checks) {
+    struct upgrade upgrade = {.client = {.access = &options->access}, .kept = kept};
     upgrade.outcome = await_members(&upgrade, options);
+    if (upgrade.outcome == OUTCOME_READY)
+        upgrade.outcome = write_notice(&upgrade);
+    if (upgrade.outcome == OUTCOME_READY && !options->json)
+        upgrade_notice_print(&upgrade.notice);
     if (upgrade.outcome == OUTCOME_READY && !only_checks)
         upgrade.outcome = raise_version(&upgrade);
     (options->json ? print_json : print_text)(&upgrade);
+    upgrade_notice_deinit(&upgrade.notice);
     cluster_view_free(&upgrade.view);
     change_client_close(&upgrade.client);
     if (upgrade.outcome == OUTCOME_NOT_READY)
@@ -269,13 +315,25 @@ static int run(const struct cluster_options *options, bool only_checks) {
     return upgrade.outcome == OUTCOME_FAILED ? EXIT_FAILED : EXIT_DONE;
 }
 
+static bool take_kept(const struct option_value *value) {
+    struct kept_keyspaces *kept = value->to;
+    if (kept->count == MAP_KEYSPACES_MAX)
+        return option_wants(value, "at most 32 keyspaces");
+    kept->names[kept->count++] = bytes_of_text(value->text);
+    return true;
+}
+
 int run_cluster_upgrade(int argc, char **argv) {
     struct cluster_options options = {0};
+    struct kept_keyspaces kept = {0};
     bool only_checks = false;
     const struct option_row rows[] = {
         ACCESS_OPTIONS(&options.access,
                        "; may be given several times: the first that answers is taken"),
-        option_flag("--check", &only_checks, "only tells whether it could be raised"),
+        option_flag("--check", &only_checks,
+                    "only tells whether it could be raised, and what would change"),
+        option_call("--keep-dw KEYSPACE", take_kept, &kept,
+                    "this keyspace keeps dw=0, as a cache may; can be given several times"),
         cluster_wait_option(&options,
                             "until all members are ready, but no longer than TIME, such as 5m"),
         option_flag("--json", &options.json, "one JSON object on standard output"),
@@ -285,5 +343,5 @@ int run_cluster_upgrade(int argc, char **argv) {
     if (words.count > 0)
         return options_refuse("'%s' was not expected", words.items[0]);
     cluster_options_settle(&options);
-    return run(&options, only_checks);
+    return run(&options, &kept, only_checks);
 }

@@ -205,7 +205,7 @@ static void a_move_changes_the_mode_whenever_a_key_gets_a_keyspace_of_the_other(
     struct cluster_map *first = sample_map(3);
     struct buffer problem = {0};
     for (uint32_t trial = 0; trial < MODE_CHANGES * MODE_CHANGES * MODE_CHANGES; trial++) {
-        struct cluster_map *map = cluster_map_upgrade(first, PROTOCOL_INTEGRITY, &problem);
+        struct cluster_map *map = cluster_map_upgrade(first, PROTOCOL_INTEGRITY, NULL, 0, &problem);
         for (uint32_t step = 0, rest = trial; step < 3; step++, rest /= MODE_CHANGES) {
             map = staged(map, mode_change(rest % MODE_CHANGES));
             struct cluster_map *next = cluster_map_commit(map, &problem);

@@ -91,11 +91,12 @@ static void a_keyspace_is_changing_and_then_in_force(void **state) {
                                 .keyspace = cluster_map_contents(map)->keyspaces[0]};
     change.keyspace.name = bytes_of_text("default");
     change.keyspace.n = 4;
-    plan(&map, change, "planned: keyspace default: n 4, r 2, w 2");
+    plan(&map, change, "planned: keyspace default: n 4, r 2, w 2, dw 0");
     step(&map, cluster_map_commit(map, &problem),
-         "changing: keyspace default: n 4, r 2, w 2; streaming phase: 64 of 64 partitions move");
+         "changing: keyspace default: n 4, r 2, w 2, dw 0; streaming phase: 64 of 64 partitions "
+         "move");
     step(&map, sample_finish(copy_of(map)),
-         "in force: keyspace default: n 4, r 2, w 2; move finished: 64 of 64 partitions");
+         "in force: keyspace default: n 4, r 2, w 2, dw 0; move finished: 64 of 64 partitions");
     cluster_map_destroy(map);
 }
 

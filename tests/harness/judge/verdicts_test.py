@@ -94,6 +94,7 @@ expect: {objectives: [{at_least: 80% PER}]}"""
 
     def test_a_lost_delete_counts_although_the_key_is_written_again(self):
         result = self.check("""clients: [{name: a}]
+cluster: {keyspace: {dw: 0}}
 disk: {unsynced: lost}
 operations: [{at: 500ms, client: a1, set: k0}, {at: 3s, client: a1, remove: k0},
              {at: 4s, client: a1, get: k0}, {at: 5s, client: a1, set: k0}]

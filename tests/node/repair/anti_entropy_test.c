@@ -45,7 +45,7 @@ static void little_memory(struct node_config *config) {
 static void three_keyspaces(struct node_config *config) {
     static const char *const PREFIXES[] = {"", "two:", "one:"};
     for (uint32_t i = 0; i < 3; i++) {
-        keyspaces[i] = keyspace_config_default();
+        keyspaces[i] = small_cluster_unsynced_keyspace();
         keyspaces[i].name = bytes_of_text(PREFIXES[i]);
         keyspaces[i].prefix = bytes_of_text(PREFIXES[i]);
         keyspaces[i].n = (uint8_t)(3 - i);

@@ -65,7 +65,7 @@ static const struct cluster_map *map_of(struct small_cluster *cluster, uint32_t 
 
 static void send_raise(struct small_cluster *cluster, uint32_t node) {
     struct buffer problem = {0};
-    struct cluster_map *next = cluster_map_upgrade(map_of(cluster, node), NEW, &problem);
+    struct cluster_map *next = cluster_map_upgrade(map_of(cluster, node), NEW, NULL, 0, &problem);
     assert_non_null(next);
     struct bytes words[] = {bytes_of_text("DMAP"), bytes_of_text("PROPOSE"),
                             cluster_map_bytes(next)};

@@ -55,6 +55,9 @@ static void assert_new_defaults(struct small_cluster *cluster, bool are_in_force
         assert_true(begins_with(script, are_in_force ? ":1" : "-UNSUPPORTED"));
         const char *hash = small_cluster_ask(cluster, node, "HSET", "cas:k", "f", "v", NULL);
         assert_true(begins_with(hash, are_in_force ? ":" : "-UNSUPPORTED"));
+        const struct node *member = small_cluster_node(cluster, node);
+        assert_int_equal(node_keyspace_of(member, bytes_of_text("k"))->dw,
+                         node_cluster_version(member) >= PROTOCOL_DEFAULTS ? 2 : 0);
     }
 }
 
@@ -83,8 +86,9 @@ static void fail_on_new_defaults(void *context, struct node *node) {
 
 static void raise_version(struct small_cluster *cluster) {
     struct buffer problem = {0};
-    struct cluster_map *next = cluster_map_upgrade(
-        shape_map(small_cluster_node(cluster, 0), &problem), PEER_PROTOCOL_VERSION, &problem);
+    struct cluster_map *next =
+        cluster_map_upgrade(shape_map(small_cluster_node(cluster, 0), &problem),
+                            PEER_PROTOCOL_VERSION, NULL, 0, &problem);
     struct bytes words[] = {bytes_of_text("DMAP"), bytes_of_text("PROPOSE"),
                             cluster_map_bytes(next)};
     small_cluster_send_words(cluster, 0, words, 3);

@@ -356,34 +356,6 @@ static void null_is_refused_where_a_default_would_harm_or_there_is_none(void **s
     }
 }
 
-static void a_strict_keyspace_is_warned_of_what_it_lacks(void **state) {
-    (void)state;
-    static const char *const FILES[][2] = {
-        {"keyspaces: [{strict: true, sloppy: false, dw: 2}]", NULL},
-        {"keyspaces: [{strict: true, sloppy: false}]\nstore: {sync: always}", NULL},
-        {"keyspaces: [{r: 1, w: 1}]", NULL},
-        {"keyspaces: [{strict: true, sloppy: false, dw: 1, r: 1, w: 1}]", "r + w (1 + 1)"},
-        {"keyspaces: [{strict: true, sloppy: false, dw: 1, r: 3, w: 1}]", "raise w"},
-        {"keyspaces: [{strict: true, dw: 2}]", "`sloppy: false`"},
-        {"keyspaces: [{strict: true, sloppy: false, dw: 1}]", "`dw: 2`"},
-    };
-    for (size_t i = 0; i < sizeof FILES / sizeof FILES[0]; i++) {
-        struct server_config config;
-        struct buffer problem = load(FILES[i][0], &config);
-        assert_string_equal((const char *)problem.data, "");
-        buffer_put_u8(&config.warnings, 0);
-        const char *warnings = (const char *)config.warnings.data;
-        if (FILES[i][1] == NULL) {
-            assert_string_equal(warnings, "");
-        } else {
-            assert_non_null(strstr(warnings, FILES[i][1]));
-            assert_string_equal(strchr(warnings, '\n'), "\n");
-        }
-        buffer_deinit(&problem);
-        server_config_deinit(&config);
-    }
-}
-
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_file_fills_what_it_names),
@@ -400,7 +372,6 @@ int main(void) {
         cmocka_unit_test(no_port_beyond_loopback_is_opened_without_a_password),
         cmocka_unit_test(null_is_no_text_and_leaves_a_key_out),
         cmocka_unit_test(null_is_refused_where_a_default_would_harm_or_there_is_none),
-        cmocka_unit_test(a_strict_keyspace_is_warned_of_what_it_lacks),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

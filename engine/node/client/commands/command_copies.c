@@ -67,17 +67,8 @@ static void put_keyspace_settings(struct session *session, const struct keyspace
     resp_put_map(out, session->protocol, KEYSPACE_TABLE.count);
     for (uint32_t i = 0; i < KEYSPACE_TABLE.count; i++) {
         const struct setting_row *row = &KEYSPACE_TABLE.rows[i];
-        enum quorum_place place = row->at == offsetof(struct keyspace_config, r) ? keyspace->r_place
-                                  : row->at == offsetof(struct keyspace_config, w)
-                                      ? keyspace->w_place
-                                      : QUORUM_ANYWHERE;
         buffer_clear(value);
-        if (place != QUORUM_ANYWHERE)
-            text_append(value, place == QUORUM_LOCAL ? "local" : "each");
-        else if (row->at == offsetof(struct keyspace_config, n) && keyspace->centres.count > 0)
-            centres_append(value, &keyspace->centres);
-        else
-            setting_append_value(value, row, keyspace);
+        keyspace_append_value(value, row, keyspace);
         put_field(out, row->key, buffer_bytes(value));
     }
 }

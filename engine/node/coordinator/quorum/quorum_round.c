@@ -326,9 +326,13 @@ bool quorum_round_query_is_met(const struct quorum_round *round) {
 /* In a move, the one number is enough whoever has answered. Fewer do if each side has its own. */
 static bool meet_dw(const struct quorum_round *round, uint32_t synced, bool has_own) {
     const struct quorum *quorum = &round->quorum;
+    uint32_t with_own = synced | (has_own ? quorum->own : 0);
+    if (quorum->centres.must_sync &&
+        !meet_centres(round, one_for_each_owner(round, with_own), quorum->centres.w))
+        return false;
     if (quorum_count(synced) + has_own >= quorum->dw)
         return true;
-    synced = one_for_each_owner(round, synced | (has_own ? quorum->own : 0));
+    synced = one_for_each_owner(round, with_own);
     return meet_side(round, synced, 0, quorum->sides[0].dw) &&
            meet_side(round, synced, 1, quorum->sides[1].dw);
 }

@@ -50,7 +50,7 @@ static void an_outage_costs_the_requests_that_were_due_in_it(void **state) {
 }
 
 #define POWER_CUT(more)                                                                            \
-    "duration: 4s\n"                                                                               \
+    "duration: 4s\ncluster: {keyspace: {dw: 0}}\n"                                                 \
     "clients: [{count: 2, rate: 100, gaps: even, timeout: 20ms, mix: {set: 1}" more "}]\n"         \
     "faults: [{at: 1s, for: 1s, kind: crash, how: power, nodes: all}]\n"
 

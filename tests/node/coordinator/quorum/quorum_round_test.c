@@ -20,6 +20,7 @@ static struct quorum_round trial;
 static void configure(struct keyspace_texts texts) {
     struct setting_problem problem = {0};
     keyspace.config = keyspace_config_default();
+    texts.dw = texts.dw == NULL ? "0" : texts.dw;
     assert_true(keyspace_config_read(&keyspace.config, &texts, &problem));
     keyspace.before = keyspace.after = keyspace.config;
     for (uint32_t i = 0; i < MEMBERS; i++) {
@@ -235,8 +236,9 @@ static void what_can_be_written_is_met_once_all_have_answered(void **state) {
         {.n = "{east: 2, west: 2}", .w = "each"},
         {.n = "{east: 2, west: 2}", .w = "local", .dw = "3"},
         {.n = "{east: 2, west: 2}", .w = "3"},
+        {.n = "{east: 2, west: 2}", .w = "local", .dw = "w"},
     };
-    for (uint32_t i = 0; i < 4 * (ALL + 1); i++) {
+    for (uint32_t i = 0; i < 5 * (ALL + 1); i++) {
         uint32_t usable = i & ALL;
         plan(KEYSPACES[i / (ALL + 1)]);
         uint32_t owners = quorum_owners(&trial.quorum);
@@ -269,6 +271,36 @@ static void local_waits_for_this_data_centre_and_each_for_all(void **state) {
     uint32_t lacking = 0;
     assert_false(quorum_can_write(&trial.quorum, 0x0f, 0, &lacking));
     assert_true(bytes_equal(members[lacking].datacentre, bytes_of_text("west")));
+}
+
+/* Every owner has answered, and these have synced. The first one is this node. */
+static bool is_met_with_synced(uint32_t synced) {
+    ask_all(ROUND_WRITE);
+    trial.own_sync = (synced & 1) != 0 ? OWN_SYNC_DONE : OWN_SYNC_AWAITED;
+    for (uint32_t member = 0; member < trial.quorum.n; member++)
+        take(member, true)->write.is_durable = member != 0 && quorum_has(synced, member);
+    return quorum_round_write_is_met(&trial);
+}
+
+static void with_dw_w_only_synced_copies_count_wherever_w_wants_them(void **state) {
+    (void)state;
+    enum { EAST = 0x15, WEST = 0x0a, WAS = 0x07, WILL = 0x1c };
+    for (uint32_t synced = 0; synced < 32; synced++) {
+        bool has_east = quorum_count(synced & EAST) >= 2;
+        plan((struct keyspace_texts){.n = "{east: 3, west: 2}", .w = "local", .dw = "w"});
+        assert_int_equal(is_met_with_synced(synced), has_east);
+        plan((struct keyspace_texts){.n = "{east: 3, west: 2}", .w = "each", .dw = "w"});
+        assert_int_equal(is_met_with_synced(synced), has_east && (synced & WEST) == WEST);
+        struct wished_quorums wished = QUORUMS_OF_KEYSPACE;
+        for (wished.w = 1; wished.w <= 5; wished.w++) {
+            assert_true(plan_wished(wished));
+            assert_int_equal(is_met_with_synced(synced), quorum_count(synced) >= wished.w);
+        }
+        configure((struct keyspace_texts){.n = "3", .dw = "w"});
+        assert_true(plan_move(WAS, WILL, false, QUORUMS_OF_KEYSPACE));
+        assert_int_equal(is_met_with_synced(synced),
+                         quorum_count(synced & WAS) >= 2 && quorum_count(synced & WILL) >= 2);
+    }
 }
 
 static void in_a_move_a_write_needs_w_of_the_former_owners_and_of_the_next(void **state) {
@@ -349,6 +381,7 @@ int main(void) {
         cmocka_unit_test(each_fallback_stands_in_once_and_in_its_own_data_centre),
         cmocka_unit_test(what_can_be_written_is_met_once_all_have_answered),
         cmocka_unit_test(local_waits_for_this_data_centre_and_each_for_all),
+        cmocka_unit_test(with_dw_w_only_synced_copies_count_wherever_w_wants_them),
         cmocka_unit_test(in_a_move_a_write_needs_w_of_the_former_owners_and_of_the_next),
         cmocka_unit_test(an_owner_that_has_the_write_counts_after_a_move_but_a_hint_does_not),
         cmocka_unit_test(a_forwarded_write_tries_each_owner_once_in_any_order),

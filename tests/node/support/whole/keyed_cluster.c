@@ -25,7 +25,7 @@ void keyed_cluster_with_exchanges(struct node_config *config) {
 
 void keyed_cluster_set_keyspaces(uint8_t n, const char *prefix, uint8_t prefix_n) {
     keyspace_count = prefix == NULL ? 1 : 2;
-    keyed_cluster_keyspaces[0] = keyspace_config_default();
+    keyed_cluster_keyspaces[0] = small_cluster_unsynced_keyspace();
     keyed_cluster_keyspaces[0].n = n;
     keyed_cluster_keyspaces[0].r = keyed_cluster_keyspaces[0].w = (uint8_t)(n / 2 + 1);
     if (prefix == NULL)

@@ -37,6 +37,13 @@ static void configure(struct small_cluster *cluster, uint32_t index) {
     buffer_deinit(&problem);
 }
 
+struct keyspace_config small_cluster_unsynced_keyspace(void) {
+    struct keyspace_config keyspace = keyspace_config_default();
+    keyspace_take_stored_dw(&keyspace, 0);
+    keyspace.omits_dw = keyspace.omits_sloppy = false;
+    return keyspace;
+}
+
 struct small_cluster *small_cluster_create(const struct small_cluster_options *options) {
     struct small_cluster *cluster = calloc(1, sizeof *cluster);
     assert_non_null(cluster);
@@ -44,7 +51,7 @@ struct small_cluster *small_cluster_create(const struct small_cluster_options *o
     cluster->last = &cluster->first;
     cluster->narrates = getenv("NARRATE") != NULL;
     cluster->now.nanoseconds = 1000000000;
-    cluster->keyspace = keyspace_config_default();
+    cluster->keyspace = small_cluster_unsynced_keyspace();
     cluster->keyspace.n = options->n;
     cluster->keyspace.r = options->r;
     cluster->keyspace.w = options->w;

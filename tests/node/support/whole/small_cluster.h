@@ -33,6 +33,9 @@ struct small_cluster_options {
     void (*configure)(struct node_config *config);
 };
 
+/* With `dw: 0`, which fits any n and w, and leaves it to the test when disks sync. */
+struct keyspace_config small_cluster_unsynced_keyspace(void);
+
 struct small_cluster;
 
 struct small_cluster *small_cluster_create(const struct small_cluster_options *options);

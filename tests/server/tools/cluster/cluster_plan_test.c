@@ -83,7 +83,8 @@ static void a_plan_warns_of_what_it_makes_worse(void **state) {
         {{"keyspace", "r=1"}, "a read may miss the last write"},
         {{"keyspace", "w=3", "sloppy=false"}, "one node that is down will stop reads or writes"},
         {{"keyspace", "n=1"}, "keeps one copy of each key"},
-        {{"keyspace", "strict=true"}, "is strict, but a read can miss a write that fallbacks"},
+        {{"keyspace", "strict=true"}, NULL},
+        {{"keyspace", "dw=0"}, "a power loss can take acknowledged writes"},
         {{"keyspace", "strict=true", "sloppy=false", "dw=2"}, NULL},
     };
     struct test_cluster cluster;
@@ -111,6 +112,8 @@ static void what_cannot_be_planned_is_refused_with_the_reason(void **state) {
         int code;
         const char *says;
     } REQUESTS[] = {
+        {{"keyspace", "strict=true", "sloppy=true"}, 1, "sloppy: a strict keyspace has no"},
+        {{"keyspace", "strict=true", "dw=0"}, 1, "dw: a strict keyspace syncs"},
         {{"add", "n9"}, 1, "give its addresses with --peers and --clients"},
         {{"add", "n9", "--peers", "127.0.0.1:1", "--clients", "127.0.0.1:2", "--weight", "3",
           "--host", "h", "--rack", "r", "--datacentre", "d"},
