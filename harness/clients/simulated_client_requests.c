@@ -133,7 +133,7 @@ uint32_t client_begin_write(struct client *client, enum client_action action, ui
     const struct client_group *group = client->group;
     bool causal = client_writes_causally(action);
     uint8_t w = group->w != 0 && causal ? group->w : keyspace.w;
-    uint8_t dw = group->dw != 0 && causal ? group->dw : keyspace.dw;
+    uint8_t dw = group->dw != 0 && causal ? group->dw : keyspace.dw_is_w ? w : keyspace.dw;
     struct write_request request = {.client = client->connection,
                                     .key = key,
                                     .context_at = causal ? client->context_at : 0,

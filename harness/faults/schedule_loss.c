@@ -10,8 +10,8 @@ static bool syncs_every_copy(const struct scenario *scenario,
         syncs &= keyspace->dw >= keyspace->w;
         for (uint32_t j = 0; j < scenario->group_count; j++) {
             const struct client_group *group = &scenario->groups[j];
-            syncs &= (group->dw != 0 ? group->dw : keyspace->dw) >=
-                     (group->w != 0 ? group->w : keyspace->w);
+            uint8_t w = group->w != 0 ? group->w : keyspace->w;
+            syncs &= (group->dw != 0 ? group->dw : keyspace->dw_is_w ? w : keyspace->dw) >= w;
         }
     }
     return syncs || cluster->node.store.sync == STORE_SYNC_ALWAYS;

@@ -44,7 +44,8 @@ static void demand(struct claims *claims, const struct side *side, const char *q
 }
 
 /* `local` in a data centre without replicas may mean any other one. */
-static void check_centres(struct claims *claims, const struct side *side) {
+static void check_centres(struct claims *claims, const struct side *side, const char *quorum,
+                          struct node_set holders) {
     const struct scenario_cluster *cluster = &claims->history->scenario->cluster;
     struct node_set own =
         node_set_common(quorum_rule_centre(cluster, side->coordinator), side->replicas);
@@ -53,13 +54,13 @@ static void check_centres(struct claims *claims, const struct side *side) {
     while (!node_set_is_empty(left)) {
         struct node_set centre = quorum_rule_centre(cluster, node_set_lowest(left));
         struct node_set replicas = node_set_common(side->replicas, centre);
-        struct node_set logged = node_set_common(side->logged, centre);
+        struct node_set held = node_set_common(holders, centre);
         uint32_t wanted = most_of(node_set_count(replicas));
         left = node_set_minus(left, centre);
-        if (is_local && node_set_count(quorum_rule_one_per_host(cluster, logged)) >= wanted)
+        if (is_local && node_set_count(quorum_rule_one_per_host(cluster, held)) >= wanted)
             return;
         if (!is_local || node_set_is_empty(left))
-            demand(claims, side, "w", wanted, logged, replicas);
+            demand(claims, side, quorum, wanted, held, replicas);
     }
 }
 
@@ -85,12 +86,17 @@ static uint32_t check_side(struct claims *claims, struct side *side, struct node
         side->synced = node_set_union(side->synced, version_nodes(version, HINT_SYNCED));
     }
     uint32_t w = quorum_of(side, asked.w, keyspace->w);
-    if (asked.w > NODE_REPLICAS_MAX && keyspace->w_place != QUORUM_ANYWHERE)
-        check_centres(claims, side);
+    bool is_by_centres = asked.w > NODE_REPLICAS_MAX && keyspace->w_place != QUORUM_ANYWHERE;
+    bool dw_is_w = asked.dw > NODE_REPLICAS_MAX && keyspace->dw_is_w;
+    if (is_by_centres)
+        check_centres(claims, side, "w", side->logged);
     else
         demand(claims, side, "w", w, side->logged, side->replicas);
-    demand(claims, side, "dw", quorum_of(side, asked.dw, keyspace->dw), side->synced,
-           side->replicas);
+    if (is_by_centres && dw_is_w)
+        check_centres(claims, side, "dw", side->synced);
+    else
+        demand(claims, side, "dw", dw_is_w ? w : quorum_of(side, asked.dw, keyspace->dw),
+               side->synced, side->replicas);
     demand(claims, side, "pw", quorum_of(side, asked.pw, keyspace->pw), logged, side->replicas);
     return w;
 }

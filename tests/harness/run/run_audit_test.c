@@ -146,12 +146,14 @@ static void a_tolerable_loss_takes_all_copies_but_one_and_no_write(void **state)
         const char *cluster, *request;
         uint32_t wiped, killed;
     } CASES[] = {
-        {"keyspace: {w: 1}", "{}", 0, 4},
-        {"keyspace: {w: 3}", "{}", 2, 2},
-        {"keyspace: {w: 3}", "{w: 2}", 1, 3},
+        {"keyspace: {w: 1}", "{}", 0, 0},
+        {"keyspace: {w: 2}", "{w: 3}", 1, 0},
+        {"keyspace: {w: 1, dw: 0}", "{}", 0, 4},
+        {"keyspace: {w: 3, dw: 0}", "{}", 2, 2},
+        {"keyspace: {w: 3, dw: 0}", "{w: 2}", 1, 3},
         {"keyspace: {w: 2, dw: 2}", "{}", 1, 0},
         {"keyspace: {w: 2, dw: 2}", "{dw: 1}", 1, 3},
-        {"store: {sync: always}", "{}", 1, 0},
+        {"keyspace: {dw: 0}, store: {sync: always}", "{}", 1, 0},
     };
     for (size_t i = 0; i < sizeof CASES / sizeof CASES[0]; i++) {
         char text[512];
