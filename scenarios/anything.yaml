@@ -19,7 +19,7 @@ cluster:
         - n: {one_of: [3, {between: 1..5}, {between: 1..9}], weights: [3, 3, 1]}
           r: {between: 1..n}
           w: {between: 1..n}
-          dw: {one_of: [~, {between: 0..w}]}
+          dw: {one_of: [~, 0, {between: 1..w}], weights: [3, 2, 1]}
           pr: {one_of: [~, {between: 0..r}], weights: [2, 1]}
           pw: {one_of: [~, {between: 0..w}], weights: [2, 1]}
         # Most of these are drawn again, because a data centre has too few nodes for them.
@@ -27,8 +27,8 @@ cluster:
           n: {east: {between: 1..3}, west: {between: 1..3}}
           r: {one_of: [local, each, all, 2], weights: [3, 2, 1, 1]}
           w: {one_of: [local, each, all, 2], weights: [3, 3, 1, 1]}
-          dw: {one_of: [~, 1], weights: [2, 1]}
-    sloppy: {one_of: [true, false]}
+          dw: {one_of: [~, 0, 1], weights: [3, 2, 1]}
+    sloppy: {one_of: [~, false]}
     strict: {one_of: [true, false]}
     siblings: {one_of: [~, winner, error]}
     atomicity: {one_of: [~, best_effort, refuse], weights: [3, 4, 1]}
@@ -40,7 +40,7 @@ cluster:
           n: {between: 1..5}
           r: {between: 1..n}
           w: {between: 1..n}
-          sloppy: {one_of: [true, false]}
+          sloppy: {one_of: [~, false]}
           strict: {one_of: [true, false]}
       weights: [3, 1]
     # Linearizable, for the last group of clients.
@@ -48,7 +48,6 @@ cluster:
         - ~
         - name: registers
           prefix: "r:"
-          sloppy: false
           strict: true
           <<:
             one_of:
@@ -416,6 +415,7 @@ faults:
                 n: {between: 1..5}
                 r: {between: 1..n}
                 w: {between: 1..n}
+                dw: {one_of: [~, w, 0], weights: [2, 1, 1]}
                 sloppy: {one_of: [~, true, false]}
                 strict: {one_of: [~, true, false]}
           - kind: keyspaces

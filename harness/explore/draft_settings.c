@@ -185,19 +185,20 @@ static void draw_keyspace(const struct draft *draft, struct tree *keyspace) {
     bool overlaps = wants_overlap(draft);
     bool is_strict = overlaps && (draft_wants(draft, THEME_STRICT) || draft_one_in(draft, 4));
     bool is_majority = !draft_one_in(draft, is_strict ? 5 : 2);
-    uint32_t w = is_majority ? n / 2 + 1 : 1 + draft_below(draft, n);
+    uint32_t least_w = is_strict ? n / 2 + 1 : 1;
+    uint32_t w = is_majority ? n / 2 + 1 : least_w + draft_below(draft, n - least_w + 1);
     uint32_t r = overlaps ? n - w + 1 : 1 + draft_below(draft, n);
     tree_set_number(keyspace, "n", n);
     tree_set_number(keyspace, "r", r);
     tree_set_number(keyspace, "w", w);
-    bool is_durable = draft_one_in(draft, draft_wants(draft, THEME_DURABLE) || is_strict ? 2 : 5);
-    uint32_t dw = draft_one_in(draft, 2) ? w : 1 + draft_below(draft, w);
-    tree_set_number(keyspace, "dw", is_durable ? dw : 0);
+    draft_set(draft, keyspace, "dw",
+              is_strict                           ? "~|w"
+              : draft_wants(draft, THEME_DURABLE) ? "~|~|w|1|0"
+                                                  : "~|~|1|0|0");
     tree_set_number(keyspace, "pr", draft_one_in(draft, 8) ? 1 + draft_below(draft, r) : 0);
     tree_set_number(keyspace, "pw", draft_one_in(draft, 8) ? 1 + draft_below(draft, w) : 0);
     draft_set(draft, keyspace, "sloppy", overlaps ? "false" : "true|true|false");
-    bool is_strict_in_vain = !overlaps && draft_one_in(draft, 8);
-    tree_set(keyspace, "strict", is_strict || is_strict_in_vain ? "true" : "false");
+    tree_set(keyspace, "strict", is_strict ? "true" : "false");
     if (draft->has_updates && !draft_one_in(draft, 6))
         tree_set(keyspace, "atomicity", "best_effort");
     draft_set(draft, keyspace, "siblings", "~|~|~|~|winner|error");
@@ -208,9 +209,14 @@ static void draw_keyspace(const struct draft *draft, struct tree *keyspace) {
                         : "{east: 2, west: 2}|{east: 1, west: 3}|{east: 2, west: 3}");
     draft_set(draft, keyspace, "r", "local|local|each|all|2");
     draft_set(draft, keyspace, "w", "local|each|each|all|2");
+    if (is_strict && strcmp(tree_text(keyspace, "r"), "local") != 0) {
+        draft_set(draft, keyspace, "r", "each|all");
+        draft_set(draft, keyspace, "w", "each|all");
+    } else if (is_strict) {
+        draft_set(draft, keyspace, "w", "local|each|each|all");
+    }
     tree_set(keyspace, "pr", "0");
     tree_set(keyspace, "pw", "0");
-    draft_set(draft, keyspace, "dw", "0|0|1");
 }
 
 /* The default keyspace, or a second one. A new second one takes about half of the clients' keys. */

@@ -9,7 +9,8 @@ cluster:
   keyspace:
     n: {one_of: [{east: 1, west: 1}, {east: 1, west: 3}, {east: 2, west: 2}, {east: 2, west: 3}, {east: 2}]}
     <<: {one_of: [{r: local, w: local}, {r: local, w: each}, {r: each, w: local}, {r: each, w: each}, {r: 1, w: all}]}
-    sloppy: {one_of: [true, false], weights: [1, 2]}
+    dw: {one_of: [~, 0]}
+    sloppy: {one_of: [~, false], weights: [1, 2]}
     strict: {one_of: [true, false]}
   node_settings:
     - {nodes: all, datacentre: west}

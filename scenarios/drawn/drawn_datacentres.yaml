@@ -11,7 +11,8 @@ cluster:
     n: {one_of: [{east: 1, west: 1}, {east: 3, west: 1}, {east: 1, west: 3}, {east: 2, west: 2}, {east: 2, west: 3}, {east: 3, west: 3}, {east: 1, west: 4}]}
     r: {one_of: [~, local, each, all, 1, 2]}
     w: {one_of: [~, local, each, all, 1, 2]}
-    sloppy: {one_of: [true, false]}
+    dw: {one_of: [~, 0]}
+    sloppy: {one_of: [~, false]}
     strict: {one_of: [true, false]}
   keyspaces: # of some of the keys
     one_of:

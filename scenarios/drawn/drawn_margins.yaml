@@ -17,7 +17,7 @@ cluster:
         - {n: 2, r: 1, w: 2}
         - {n: 3, r: 1, w: 1}
       weights: [3, 1, 1, 1, 1, 1]
-    sloppy: {one_of: [true, false]}
+    sloppy: {one_of: [~, false]}
     strict: {one_of: [false, true], weights: [2, 1]}
   partitions: {one_of: [1, 4, 16]}
   request_timeout: 300ms

@@ -18,7 +18,7 @@ cluster:
         - {n: 2, r: 1, w: 2}
         - {n: 1}
       weights: [3, 1, 2, 1, 1, 1]
-    sloppy: {one_of: [false, true], weights: [3, 1]}
+    sloppy: {one_of: [false, ~], weights: [3, 1]}
     strict: {one_of: [true, false]}
   partitions: {one_of: [1, 8, 64]}
   request_timeout: {between: 300ms..1s}

@@ -14,8 +14,8 @@ cluster:
           <<: &terms
             r: {one_of: [~, local, each, all, 2], weights: [2, 4, 1, 1, 1]}
             w: {one_of: [~, local, each, all, 2], weights: [2, 4, 2, 1, 1]}
-            dw: {one_of: [~, 1, 2], weights: [4, 1, 1]}
-            sloppy: {one_of: [true, false]}
+            dw: {one_of: [~, 0, 1, 2], weights: [4, 2, 1, 1]}
+            sloppy: {one_of: [~, false]}
             strict: {one_of: [true, false], weights: [1, 2]}
             atomicity: best_effort
         node_settings:

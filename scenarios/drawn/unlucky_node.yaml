@@ -13,7 +13,7 @@ cluster:
     r: {between: 1..n}
     w: {between: 1..n}
     dw: {one_of: [~, {between: 0..w}]}
-    sloppy: {one_of: [true, false]}
+    sloppy: {one_of: [~, false]}
     strict: {one_of: [true, false]}
   keyspaces:
     - one_of:
