@@ -131,6 +131,15 @@ static void append_free_name_command(const struct keyspace_list *cluster,
     change_keyspace_append_command(present, &renamed, to);
 }
 
+/* A command implies what `strict` needs, also where a file's entry does not. */
+static struct keyspace_config as_commanded(const struct keyspace_config *entry) {
+    struct keyspace_config config = *entry;
+    if (config.strict && config.omits_dw)
+        config.dw = config.w;
+    config.sloppy &= !(config.strict && config.omits_sloppy);
+    return config;
+}
+
 static void explain(const struct keyspace_list *cluster, const struct keyspace_config *wanted,
                     const char *what, struct buffer *to) {
     append_format(to,
@@ -175,9 +184,11 @@ static bool allows_edits(const struct keyspace_list *cluster, const struct keysp
                          const struct keyspace_list *file, const struct keyspace_list *as_before,
                          bool has_first_map, struct buffer *problem) {
     for (uint32_t i = 0; i < as_before->count; i++) {
-        if (has(before, &as_before->items[i]) || has(cluster, &file->items[i]))
+        struct keyspace_config wanted = as_commanded(&file->items[i]);
+        if (has(before, &as_before->items[i]) || has(cluster, &file->items[i]) ||
+            has(cluster, &wanted))
             continue;
-        explain(cluster, &file->items[i], "was edited, and differs from the cluster's", problem);
+        explain(cluster, &wanted, "was edited, and differs from the cluster's", problem);
         return false;
     }
     for (uint32_t i = 0; i < before->count; i++) {
@@ -194,10 +205,12 @@ static void warn_of_ignored(const struct keyspace_list *cluster, const struct ke
                             bool remembers) {
     for (uint32_t i = 0; i < file->count; i++) {
         const struct keyspace_config *entry = &file->items[i];
-        if (has(cluster, entry) || (remembers && find(cluster, entry) != NULL))
+        struct keyspace_config wanted = as_commanded(entry);
+        if (has(cluster, entry) || has(cluster, &wanted) ||
+            (remembers && find(cluster, entry) != NULL))
             continue;
         struct buffer line = {0};
-        explain(cluster, entry, "is not in force as the file has it", &line);
+        explain(cluster, &wanted, "is not in force as the file has it", &line);
         note_report(NOTE_WARNING, "%.*s", (int)line.size, (const char *)line.data);
         buffer_deinit(&line);
     }

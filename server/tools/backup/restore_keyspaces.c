@@ -49,7 +49,7 @@ static bool weakens_cluster(const struct map_contents *map, const struct keyspac
 static bool choose(const struct map_contents *map, const struct keyspace_config *saved,
                    bool may_weaken, struct keyspace_config *chosen) {
     const struct keyspace_config *own = keyspace_at(map, keyspace_scope(saved));
-    *chosen = may_weaken ? *saved : keyspace_strengthened(saved, own);
+    *chosen = may_weaken ? keyspace_config_raised(saved, true) : keyspace_strengthened(saved, own);
     if (weakens_cluster(map, chosen) && !may_weaken)
         return transfer_say("these settings cannot be combined. With --weaken-keyspaces those of "
                             "the backup replace the cluster's");
