@@ -14,7 +14,8 @@ struct tradeoff *tradeoff_create(const struct scenario *scenario,
                                  const struct tradeoff_setting *settings, uint32_t count) {
     struct tradeoff *tradeoff = calloc(1, sizeof *tradeoff);
     const struct keyspace_config keyspace = keyspace_config_default();
-    const struct tradeoff_setting usual = {.n = keyspace.n, .r = keyspace.r, .w = keyspace.w};
+    const struct tradeoff_setting usual = {
+        .n = keyspace.n, .r = keyspace.r, .w = keyspace.w, .dw_is_w = keyspace.dw_is_w};
     CHECK(tradeoff != NULL);
     *tradeoff = (struct tradeoff){
         .scenario = scenario, .rows = calloc(count, sizeof *tradeoff->rows), .count = count};
