@@ -1,7 +1,7 @@
 # The strict keyspace as the manual gives it. All nodes lose power at once, and with it all that
-# they had not synced. Without `dw`, the writes of the last second are gone, and reads go back.
+# they had not synced. With `dw: 0`, the last second of writes would be gone, and reads go back.
 name: strict_survives_power_loss
-proves: a strict keyspace with dw loses no write and reads nothing stale when all nodes lose power
+proves: a strict keyspace loses no write and reads nothing stale when all nodes lose power
 duration: 6s
 cluster:
   nodes: 5

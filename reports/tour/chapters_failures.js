@@ -218,13 +218,10 @@ function storageChapter({storage: run}) {
       step(
         write.until,
         `Write #1 is in the memtable, and in the log, where its record is outlined. The others are
-        the node's own. The write would survive a crash of the process. To survive a power cut, it must also be
-        synced to the disk.`,
+        the node's own. The node acknowledges the write when the log is synced to the disk, so
+        the write survives a power cut.`,
       ),
-      step(
-        early.until,
-        "By now its record is synced. A read finds the key in the memtable, without the disk.",
-      ),
+      step(early.until, "A read finds the key in the memtable, without the disk."),
       step(full.from, "Writes of other keys fill the memtable."),
       step(
         flushed,

@@ -7,7 +7,6 @@ cluster:
   partitions: 64
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
   anti_entropy_interval: 2s
-  store: {sync: always}
   node_settings:
     - {nodes: n1 n2, datacentre: east}
     - {nodes: n3 n4, datacentre: south}
