@@ -40,6 +40,19 @@ def keyspaces_of(node):
     return sorted(node.ask("CLUSTER", "KEYSPACES"))
 
 
+def without_dw(value):
+    """A reply of CLUSTER KEYSPACES, without what raising the version changes."""
+    if not isinstance(value, list):
+        return value
+    return [without_dw(item) for i, item in enumerate(value) if i == 0 or value[i - 1] != "dw"]
+
+
+def settings_of(node):
+    """Of each keyspace, by its name."""
+    rows = (dict(zip(row[::2], row[1::2])) for row in keyspaces_of(node))
+    return {row["name"]: dict(zip(row["settings"][::2], row["settings"][1::2])) for row in rows}
+
+
 class Programs(unittest.TestCase):
     def make_cluster(self, count, version=LAST_VERSION):
         self.folder = self.enterContext(tempfile.TemporaryDirectory())
@@ -69,8 +82,13 @@ class Programs(unittest.TestCase):
         self.load.go_on()
 
     def assert_unchanged(self, node):
-        """An upgrade changes no keyspace, and gives nobody a new right."""
-        self.assertEqual(keyspaces_of(node), self.keyspaces, node.name)
+        """An upgrade gives nobody a new right, and only the raise changes keyspaces."""
+        if node.figure("cluster_version") < NEW_VERSION:
+            self.assertEqual(keyspaces_of(node), self.keyspaces, node.name)
+        else:
+            until(f"{node.name} syncs every keyspace",
+                  lambda: all(one["dw"] != "0" for one in settings_of(node).values()))
+            self.assertEqual(without_dw(keyspaces_of(node)), without_dw(self.keyspaces), node.name)
         if self.has_scripts:
             self.assertEqual(node.ask("EVAL", "return 7", 0), 7)
         else:
@@ -273,6 +291,49 @@ class FromLastRelease(Programs):
             until(f"{node.name} is ready", lambda: "serves_clients:yes" in node.ask("INFO"))
         self.assertIn("has other `keyspaces`", self.command("cluster", "status", code=3))
         self.assertIn("has other `keyspaces`", self.command("cluster", "upgrade", code=1))
+
+    def test_the_raise_says_what_it_changes_and_the_files_need_no_edit(self):
+        nodes = self.make_cluster(3)
+        self.cluster.settings = self.cluster.members() + (
+            "keyspaces: [{name: default}, {name: cache, prefix: 'c:', dw: 0},"
+            " {name: named, prefix: 'n:', dw: 0}, {name: orders, prefix: 'o:', strict: true},"
+            " {name: wrong, prefix: 'w:', strict: true, sloppy: true, r: 1, w: 1}]\n")
+
+        def restart_all(wanted):
+            for node in nodes:
+                node.stop()
+                if node is nodes[1]:
+                    shutil.rmtree(node.directory)
+                self.launch(node, NEW)
+                self.cluster.await_health(NEW)
+                self.assertEqual({name: " ".join(one[key] for key in ("r", "w", "dw", "sloppy"))
+                                  for name, one in settings_of(node).items()}, wanted)
+
+        self.start(OLD, OLD, OLD)
+        old = {**dict.fromkeys(("default", "cache", "named", "orders"), "2 2 0 true"),
+               "wrong": "1 1 0 true"}
+        restart_all(old)
+        self.cluster.settings = self.cluster.settings.replace("'n:', dw: 0", "'n:', strict: true")
+        nodes[0].stop()
+        self.assertEqual(nodes[0].serve_once(NEW, self.cluster.settings), 2)
+        self.assertIn("keyspace named dw=2 sloppy=false strict=true", nodes[0].notes())
+        self.cluster.settings = self.cluster.settings.replace("'n:', strict: true", "'n:', dw: 0")
+        self.launch(nodes[0], NEW)
+        self.cluster.await_health(NEW)
+        for name, why in ("orders", "is strict"), ("nobody", "is no keyspace"):
+            self.assertIn(why, self.command("cluster", "upgrade", "--keep-dw", name, code=1))
+        for flags in ["--check"], []:
+            said = self.command("cluster", "upgrade", "--keep-dw", "cache", *flags)
+            notice = said[:said.index("The cluster is at version")]
+            for words in ("keyspace default: dw=0 becomes w\n", "sloppy=true becomes false",
+                          "a majority of all replicas"):
+                self.assertIn(words, notice)
+            self.assertNotIn("keyspace cache", notice)
+        for _ in range(2):  # The first start still has its memory from before the raise.
+            restart_all({"default": "2 2 w true", "cache": "2 2 0 true", "named": "2 2 w true",
+                         "orders": "2 2 w false", "wrong": "2 2 w false"})
+        self.command("cluster", "keyspace", "cache", "w=3", "--now", "--wait")
+        self.assertEqual(settings_of(nodes[0])["cache"]["dw"], "0")
 
     def test_the_old_program_refuses_all_that_is_new_and_changes_nothing(self):
         first, second, _ = self.found(NEW, NEW, NEW)

@@ -85,7 +85,8 @@ class Readme(unittest.TestCase):
         self.assertEqual(set(re.findall(r"`([^`]*, strict: true[^`]*)`", pages)), {recipe})
         code, printed = simulate(scenario)
         self.assertEqual(code, 0, printed)
-        code, printed = simulate(scenario.replace(" dw: 2,", ""))
+        code, printed = simulate(scenario.replace(
+            f"keyspace: {{{recipe}}}", "checks_strict: false\n  keyspace: {strict: true, dw: 0}"))
         self.assertEqual(code, 1, printed)
         self.assertRegex(printed, "stale_reads|monotonic_reads|durability")
 

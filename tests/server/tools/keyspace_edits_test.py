@@ -65,6 +65,17 @@ class Edits(ClusterTest):
             self.restart(cluster, edited)
         self.assertEqual(settings_of(cluster.port)["sessions"]["dw"], "2")
 
+    def test_no_cluster_is_founded_with_a_keyspace_that_contradicts_strict(self):
+        cluster = self.cluster(1, file_with("{name: default, strict: true}"))
+        settings = settings_of(cluster.port)["default"]
+        self.assertEqual((settings["dw"], settings["sloppy"]), ("w", "false"))
+        cluster.stop("n1")
+        shutil.rmtree(cluster.data("n1"))
+        cluster.settings = file_with("{name: default, strict: true, dw: 0}")
+        cluster.launch("n1")
+        self.assertEqual(cluster.processes["n1"].wait(60), 2)
+        self.assertIn("keyspaces[0].dw: a strict keyspace syncs", cluster.log("n1"))
+
     def test_a_node_without_a_memory_asks_the_other_founders(self):
         """Release 0.9 leaves no memory."""
         cluster = self.cluster(3, file_with(DEFAULT, SESSIONS))

@@ -36,7 +36,7 @@ class SafeRestoreTest(ClusterTest):
 
     def test_each_setting_gets_the_stronger_value(self):
         self.prepare(keyspace("n: 1, survives_flush: true"), keyspace(
-            "n: 3, w: 3, dw: 1, pr: 1, pw: 2, sloppy: false, strict: true, siblings: error"))
+            "n: 3, w: 3, dw: 3, pr: 1, pw: 2, sloppy: false, strict: true, siblings: error"))
         before = self.settings()
         self.restore()
         self.assertEqual(self.settings(), {**before, "survives_flush": "true"})

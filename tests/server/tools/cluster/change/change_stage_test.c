@@ -121,16 +121,19 @@ static void draw_keyspace(struct prng *prng, struct change_request *request,
     uint8_t *const numbers[] = {&promises->dw, &promises->pr, &promises->pw};
     static const char *const KEYS[] = {"dw", "pr", "pw"};
     *request = (struct change_request){.kind = MAP_KEYSPACE, .settings = settings};
-    for (int i = 0; i < 3; i++) {
-        if (prng_below(prng, 2) == 0)
-            continue;
-        *numbers[i] = (uint8_t)prng_below(prng, 4);
-        snprintf(words[i], TEXT_SIZE, "%s=%u", KEYS[i], *numbers[i]);
-        settings[request->setting_count++] = words[i];
-    }
     if (prng_below(prng, 2) == 0) {
         promises->is_strict = !promises->is_strict;
         settings[request->setting_count++] = promises->is_strict ? "strict=true" : "strict=false";
+    }
+    /* A strict keyspace syncs at least its w of 2, also if the command does not name dw. */
+    uint8_t least[] = {promises->is_strict ? 2 : 0, 0, 0};
+    promises->dw = promises->dw < least[0] ? least[0] : promises->dw;
+    for (int i = 0; i < 3; i++) {
+        if (prng_below(prng, 2) == 0)
+            continue;
+        *numbers[i] = (uint8_t)(least[i] + prng_below(prng, 4U - least[i]));
+        snprintf(words[i], TEXT_SIZE, "%s=%u", KEYS[i], *numbers[i]);
+        settings[request->setting_count++] = words[i];
     }
 }
 
