@@ -2,6 +2,7 @@
 #include "harness/faults/injector_internal.h"
 
 #include "harness/judge/truth/truth_reports.h"
+#include "harness/judge/truth/uptime.h"
 #include "sim/world_load.h"
 
 /* --- processes -------------------------------------------------------------------------------- */
@@ -18,9 +19,12 @@ void injector_pause(struct injector *injector, uint32_t node, bool paused) {
         world_pause_host(injector->world, node);
         return;
     }
-    history_note_woken(
-        injector->history, injector->world, node,
-        duration_between(injector->nodes[node].paused_at, world_now(injector->world)));
+    struct duration lasted =
+        duration_between(injector->nodes[node].paused_at, world_now(injector->world));
+    if (injector->nodes[node].is_suspended)
+        injector->history->truth.uptime->nodes[node].suspended_for += lasted.nanoseconds;
+    injector->nodes[node].is_suspended = false;
+    history_note_woken(injector->history, injector->world, node, lasted);
     world_resume_host(injector->world, node);
 }
 
@@ -31,6 +35,7 @@ static void pause_node(struct injector *injector, const struct action *action, u
 static void suspend_node(struct injector *injector, const struct action *action, uint32_t node) {
     (void)action;
     injector_pause(injector, node, true);
+    injector->nodes[node].is_suspended = true;
     world_suspend_host(injector->world, node);
 }
 

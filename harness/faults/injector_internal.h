@@ -61,6 +61,7 @@ struct injector {
         bool is_slowed, lacks_memory, has_moved;
         bool was_told_to_stop; /* its present process; a pause ends only the wait for that */
         struct instant paused_at;
+        bool is_suspended;
         /* As the node last served: */
         uint64_t durable_map;         /* its version, when the node last served */
         struct node_set removed_at_snapshot; /* by that map */

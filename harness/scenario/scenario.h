@@ -107,6 +107,7 @@ const struct keyspace_config *scenario_keyspace_at(const struct scenario_cluster
                                                    struct key_scope scope);
 
 struct host_set;
+bool scenario_share_machine(const struct scenario_cluster *cluster, uint32_t one, uint32_t other);
 /* On how many machines these nodes are; and the founders. */
 uint32_t scenario_count_machines(const struct scenario_cluster *cluster,
                                  const struct host_set *nodes);

@@ -357,14 +357,17 @@ static const char *machine_of(const struct scenario_node *node) {
     return node->host[0] != 0 ? node->host : node->name;
 }
 
+bool scenario_share_machine(const struct scenario_cluster *cluster, uint32_t one, uint32_t other) {
+    return strcmp(machine_of(&cluster->nodes[one]), machine_of(&cluster->nodes[other])) == 0;
+}
+
 uint32_t scenario_count_machines(const struct scenario_cluster *cluster,
                                  const struct host_set *nodes) {
     uint32_t count = 0;
     for (uint32_t i = 0; i < cluster->node_count; i++) {
         bool is_new = host_set_has(nodes, i);
         for (uint32_t j = 0; is_new && j < i; j++)
-            is_new = !host_set_has(nodes, j) ||
-                     strcmp(machine_of(&cluster->nodes[i]), machine_of(&cluster->nodes[j])) != 0;
+            is_new = !host_set_has(nodes, j) || !scenario_share_machine(cluster, i, j);
         count += is_new;
     }
     return count;

@@ -1,6 +1,7 @@
 #include "harness/judge/oracles/oracle_walks.h"
 
 #include "harness/judge/ledger/updates.h"
+#include "harness/judge/oracles/lone_clocks.h"
 #include "harness/judge/oracles/reachable_quorum.h"
 #include "harness/judge/record/key_promises.h"
 #include "harness/judge/truth/obstacles.h"
@@ -162,6 +163,7 @@ void walk_fail(struct history *history, const struct walk_record *walk, uint32_t
     if (now.nanoseconds - walk->begun >= timeout && obstacles_slow_down_pages(history->scenario))
         return;
     if (bytes_start_with(error, bytes_of_text("-UNAVAILABLE")) &&
+        !clock_may_stand_alone(history, node, walk->begun) &&
         cluster_was_undisturbed(history, node, walk->begun))
         history_fail(history, VIOLATION(ORACLE_AVAILABILITY, now, .node = named(node)),
                      "a %s that began at %.6f s failed, although all members were linked and in "

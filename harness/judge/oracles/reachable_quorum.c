@@ -1,6 +1,7 @@
 #include "harness/judge/oracles/reachable_quorum.h"
 
 #include "harness/judge/oracles/empty_node.h"
+#include "harness/judge/oracles/lone_clocks.h"
 #include "harness/judge/truth/obstacles.h"
 #include "harness/judge/truth/quorum_rule.h"
 #include "harness/judge/truth/truth_notes.h"
@@ -236,6 +237,19 @@ static bool may_have_timed_out(const struct need *need, struct node_set parties,
     return is_overtaken || (is_late && uptime_may_be_slow(need->uptime, parties, need->begun));
 }
 
+/* The nodes of which one must apply the request as an update; none, if it needs no owner. */
+static struct node_set possible_owners(const struct need *need,
+                                       const struct ended_request *request) {
+    const struct scenario_node *nodes = need->history->scenario->cluster.nodes;
+    struct node_set owners = node_set_common(need->readers, need->linked), local = {0};
+    if (!request->is_update && !need->keyspace.linearizable)
+        return local;
+    for (uint32_t node = 0; node_set_next(owners, &node); node++)
+        node_set_put(&local, node,
+                     strcmp(nodes[node].datacentre, nodes[need->node].datacentre) == 0);
+    return need->keyspace.w_place == QUORUM_LOCAL && !node_set_is_empty(local) ? local : owners;
+}
+
 enum quorum_reach quorum_reach_of(const struct history *history,
                                   const struct ended_request *request, struct instant now) {
     const struct uptime *uptime = history->truth.uptime;
@@ -255,6 +269,7 @@ enum quorum_reach quorum_reach_of(const struct history *history,
     need.is_sure = true;
     need.linked = uptime_calm_group(history, need.node, parties, members, need.begun);
     return node_set_has(need.linked, need.node) &&
+                   !clocks_may_refuse(history, request, possible_owners(&need, request)) &&
                    !may_have_timed_out(&need, parties, now.nanoseconds - need.begun) &&
                    is_met_by_all(&need, request, members)
                ? REACH_CERTAIN

@@ -131,6 +131,17 @@ uint64_t truth_clock_lead(const struct history *history, uint64_t earlier, uint3
 /* truth_clock_lead() for any node, and any timestamp up to the end of the span. */
 uint64_t truth_clock_skew(const struct history *history, struct span span);
 
+/* Milliseconds by which a wall clock was ahead of the true time. */
+struct clock_range {
+    int64_t least, most;
+};
+
+bool truth_clock_has_run(const struct history *history, uint32_t node);
+/* Of a node that has run, from `since` until now. */
+struct clock_range truth_clock_range(const struct history *history, uint32_t node, uint64_t since);
+/* The milliseconds between the slowest and the fastest time that any clocks have shown. */
+int64_t truth_clock_spread(const struct history *history);
+
 /* --- placement */
 
 /* The nodes that own the key when the map rests; none, while that is not known. */

@@ -26,7 +26,8 @@ struct truth_clocks {
     struct offsets shown[SCENARIO_NODES_MAX];
     int64_t leads[SCENARIO_NODES_MAX]; /* the most that timestamps were ahead of the node's clock */
     struct offsets ahead;              /* it only rises */
-    int64_t least;                     /* that any node has shown */
+    int64_t least, most;               /* that any node has shown */
+    struct clock_range ever[SCENARIO_NODES_MAX];
 };
 
 struct truth_clocks *truth_clocks_create(void) {
@@ -49,6 +50,11 @@ static int64_t with_margin(int64_t lead) {
     return lead + (lead / 32 < 1000 ? lead / 32 : 1000);
 }
 
+static struct clock_range widened(struct clock_range range, int64_t offset) {
+    return (struct clock_range){offset < range.least ? offset : range.least,
+                                offset > range.most ? offset : range.most};
+}
+
 void truth_note_clock(struct history *history, uint32_t node, struct wall_time wall, bool starts,
                       uint64_t now) {
     struct truth_clocks *clocks = history->truth.clocks;
@@ -58,6 +64,10 @@ void truth_note_clock(struct history *history, uint32_t node, struct wall_time w
     int64_t stamped = starts ? offset + with_margin(clocks->leads[node]) : offset;
     if (clocks->ahead.count == 0 || offset < clocks->least)
         clocks->least = offset;
+    if (clocks->ahead.count == 0 || offset > clocks->most)
+        clocks->most = offset;
+    clocks->ever[node] = shown->count == 0 ? (struct clock_range){offset, offset}
+                                           : widened(clocks->ever[node], offset);
     if (shown->count == 0 || last_of(shown) != offset)
         *LIST_ADD(shown) = (struct offset){now, offset};
     if (clocks->ahead.count == 0 || last_of(&clocks->ahead) < stamped)
@@ -101,4 +111,22 @@ uint64_t truth_clock_lead(const struct history *history, uint64_t earlier, uint3
 
 uint64_t truth_clock_skew(const struct history *history, struct span span) {
     return truth_clock_lead(history, span.until, ANY_NODE, span);
+}
+
+bool truth_clock_has_run(const struct history *history, uint32_t node) {
+    return history->truth.clocks->shown[node].count > 0;
+}
+
+struct clock_range truth_clock_range(const struct history *history, uint32_t node, uint64_t since) {
+    const struct offsets *shown = &history->truth.clocks->shown[node];
+    if (since == 0)
+        return history->truth.clocks->ever[node];
+    struct clock_range range = {last_of(shown), last_of(shown)};
+    for (uint32_t i = place_at(shown, since); i < shown->count; i++)
+        range = widened(range, shown->items[i].milliseconds);
+    return range;
+}
+
+int64_t truth_clock_spread(const struct history *history) {
+    return history->truth.clocks->most - history->truth.clocks->least;
 }

@@ -170,11 +170,14 @@ void uptime_note_closed(struct uptime *uptime, uint32_t node, uint32_t peer) {
 /* --- questions -------------------------------------------------------------------------------- */
 
 /* Nodes must notice connections that died silently, and make new ones. */
-bool uptime_has_settled(const struct history *history, uint64_t changed, uint64_t begun) {
+uint64_t uptime_settling_time(const struct history *history) {
     const struct node_config *config = &history->scenario->cluster.node;
-    uint64_t time = 2 * config->suspect_after_min.nanoseconds +
-                    config->request_timeout.nanoseconds + 2 * config->gossip_interval.nanoseconds +
-                    2 * history->slack;
+    return 2 * config->suspect_after_min.nanoseconds + config->request_timeout.nanoseconds +
+           2 * config->gossip_interval.nanoseconds + 2 * history->slack;
+}
+
+bool uptime_has_settled(const struct history *history, uint64_t changed, uint64_t begun) {
+    uint64_t time = uptime_settling_time(history);
     return changed < begun && begun - changed > (changed == 0 ? start_time(history) : time);
 }
 

@@ -51,6 +51,7 @@ struct node_uptime {
     /* When the node was asked to stop, if nothing was wrong with any member then, and nothing else
      * has happened to it since; otherwise 0. */
     uint64_t drains_since;
+    uint64_t suspended_for; /* in all; the node's monotonic clock has stood still that long */
     uint64_t disk_bytes;
     uint64_t map;          /* the map version after the node's last step; 0: not known */
     uint64_t removed_at;   /* from the cluster; 0 if it was well until then */
@@ -154,6 +155,7 @@ static inline struct link_uptime *uptime_link(const struct uptime *uptime, uint3
     return &uptime->links[host * uptime->node_count + node];
 }
 
+uint64_t uptime_settling_time(const struct history *history);
 /* Whether all nodes had noticed by `begun` what changed at `changed`. */
 bool uptime_has_settled(const struct history *history, uint64_t changed, uint64_t begun);
 /* Whether the node drains or has drained, and nothing else is wrong with the cluster. */

@@ -12,6 +12,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/replica/trees.h"
 #include "harness/judge/claims/claims_internal.h"
+#include "harness/judge/oracles/lone_clocks.h"
 #include "harness/judge/oracles/oracle.h"
 #include "harness/judge/oracles/reachable_quorum.h"
 #include "harness/judge/truth/obstacles.h"
@@ -258,6 +259,15 @@ static bool breaks_promise(const struct look *look, struct bytes key) {
            (promise->keyspaces >> (keyspace_of(seed, key) - seed->keyspaces) & 1) != 0;
 }
 
+/* Then `status` names that node, whose clock stops its clients and its part as an owner. */
+static bool may_tell_of_clock(const struct look *look, uint64_t begun) {
+    for (uint32_t node = 0; node_set_next(look->serving, &node); node++) {
+        if (clock_may_stand_alone(look->run->history, node, begun))
+            return true;
+    }
+    return false;
+}
+
 /* A write may have to read first, and a linearizable read may have to write. */
 void run_check_refusal(void *context, const struct ended_request *request) {
     struct run *run = context;
@@ -272,6 +282,7 @@ void run_check_refusal(void *context, const struct ended_request *request) {
                                     look.digest + keyspace_of(seed, name)->config.database);
     if (digest == run->margins->admitted[request->writes] || !is_calm(&look, request->begun) ||
         has_synced_since(&look, request->key, request->begun) || tells_of_lost_keys(&look) ||
+        may_tell_of_clock(&look, request->begun) ||
         request_is_near_fault(run->history, request, ORACLE_MARGINS))
         return;
     run->margins->admitted[request->writes] = digest;
