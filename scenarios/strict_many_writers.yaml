@@ -13,8 +13,8 @@ cluster:
     strict: true
     <<: {one_of: [{n: 3, r: 2, w: 2}, {n: 3, r: 3, w: 2}, {n: 4, r: 2, w: 3}], weights: [4, 1, 1]}
   node_settings:
-    - {nodes: n1, clock: {offset: 30h}}
-    - {nodes: n2, clock: {offset: -30h}}
+    - {nodes: n1 n3, clock: {offset: 30h}}
+    - {nodes: n2 n4, clock: {offset: -30h}}
   partitions: 8
   gossip_interval: 100ms
   anti_entropy_interval: 400ms

@@ -322,6 +322,7 @@ add_python_test(server/lock_keyspace_test server/tools/lock_keyspace_test.py ${d
 add_python_test(server/keyspace_edits_test server/tools/keyspace_edits_test.py ${dunlin})
 add_python_test(server/databases_test server/tools/databases_test.py ${dunlin})
 add_python_test(server/lost_keys_test server/tools/lost_keys_test.py ${dunlin})
+add_python_test(server/wrong_clock_test server/tools/wrong_clock_test.py ${dunlin})
 add_python_test(server/losses_test server/tools/losses_test.py ${dunlin})
 add_library(failing_files MODULE server/preload/failing_files.c)
 target_compile_definitions(failing_files PRIVATE _GNU_SOURCE)

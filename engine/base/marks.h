@@ -268,6 +268,9 @@
     X(READ_AWAITS_CLOSING, "a replica answers a read only when it has closed the old protocol")    \
     X(ROUND_OUTLASTS_CONSENSUS, "a round still collects votes when `linearizable` is turned off")  \
     X(CHANGEOVER_AWAITS_MEMBER, "the old protocol goes on serving because a member is down")       \
+    X(CLOCK_STANDS_ALONE, "a node finds its clock far from those of two hosts that agree")         \
+    X(CLOCK_REJOINS, "a node's clock no longer stands alone")                                      \
+    X(CLIENT_REFUSED_FOR_CLOCK, "a node whose clock stands alone refuses a command")               \
     X(OWNER_DOUBTS_CLOCK, "an owner whose clock agrees with no other passes an update on")         \
     X(UPDATE_BACKDATED, "an update of a value is dated before the writes that it has not seen")    \
     X(WRITE_FORWARDED, "a node forwards a write to a replica")                                     \

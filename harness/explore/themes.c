@@ -12,10 +12,10 @@
 #define MAP_MARKS "map_learnt|map_synced|streaming_begun|joint_phase_begun|phase_over"
 #define START_MARKS "restarted|started_|write_floor_known"
 
+/* One far clock stands alone, and its node serves no client. With two, three nodes all serve. */
 #define SKEWED_CLOCK                                                                               \
-    {                                                                                              \
-        "cluster.node_settings+", "{nodes: n1, clock: {offset: 100ms..100s}}|"                     \
-                                  "{nodes: n2, clock: {offset: 100ms..100s}}|"                     \
+    {"cluster.node_settings+", "{nodes: n1, clock: {offset: 100ms..100s}}|~"}, {                   \
+        "cluster.node_settings+", "{nodes: n2, clock: {offset: 100ms..100s}}|"                     \
                                   "{nodes: n2, clock: {offset: -2m}}|~"                            \
     }
 #define QUICK_GC                                                                                   \
@@ -200,7 +200,7 @@ const struct theme THEMES[] = {
     {.percent = 15,
      .settings = {SKEWED_CLOCK},
      .kinds = "clock_step clock_step clock_step clock_freeze clock_drift suspend",
-     .marks = START_MARKS "|old_disk_noticed|write_minted",
+     .marks = START_MARKS "|old_disk_noticed|write_minted|clock_stands_alone|clock_rejoins",
      .steps = "clock_step:A write:A write:L",
      .histories = {"write:A [partition|pause:B clock_step|-:A " AMNESIA ":A write:A ] end "
                    "write:A look",

@@ -26,7 +26,7 @@ cluster:
   store: {sync: always, sync_interval: 610ms, log_segment: 16KiB}
   limits: {requests: 8, repair_rate: 64MiB}
   node_settings:
-    - {nodes: n2, clock: {offset: -2m}}
+    - {nodes: n2, clock: {offset: -8s}}
   step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}
   flow_control: false

@@ -10,7 +10,7 @@ cluster:
   nodes: 3
   keyspace: {n: 2, r: 1, w: 1, sloppy: false, dw: 0}
   node_settings:
-    - {nodes: n1, clock: {offset: 20s}}
+    - {nodes: n1, clock: {offset: 8s}}
   partitions: 64
 clients:
   - {name: writer, count: 1, key_prefix: c}

@@ -8,6 +8,9 @@ seed_offset: 785245
 cluster:
   nodes: 5
   node_settings:
+    - {nodes: n1, clock: {offset: 11s}}
+    - {nodes: n3, clock: {offset: 22s}}
+    - {nodes: n5, clock: {offset: 33s}}
     - {nodes: all, rack: r1}
     - {nodes: n2, rack: r2}
     - {nodes: "n1 n3"}

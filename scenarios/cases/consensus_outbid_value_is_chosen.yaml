@@ -4,12 +4,11 @@
 # - status == PEER_OVERTAKEN ? VOTE_OUTBID
 # + status == PEER_OVERTAKEN ? VOTE_NONE
 name: consensus_outbid_value_is_chosen
-seed_offset: 113955
+seed_offset: 113959
 duration: 3325983717ns
 converge_within: 576s
 cluster:
   checks_strict: false
-  clock_bound: 0
   nodes: 4
   keyspace: {linearizable: true, n: 3, atomicity: best_effort}
   keyspaces:
@@ -29,7 +28,7 @@ cluster:
   store: {sync: interval, sync_interval: 66ms, log_segment: 64KiB, compaction_rate: 1MiB}
   log_level: detail
   node_settings:
-    - {nodes: n2, clock: {offset: -2m}}
+    - {nodes: n2, clock: {offset: -8s}}
   founders: 3
 network: {connection_timeout: 5800ms, link: {latency: {low: 2800us}}}
 disk: {write_latency: {low: 10us, high: 8200us}, sync_latency: {low: 4300us}, unsynced: lost}

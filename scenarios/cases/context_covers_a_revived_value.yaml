@@ -41,6 +41,7 @@ cluster:
     compression: none
   limits: {requests: 1, repair_rate: 64KiB}
   node_settings:
+    - {nodes: n3, clock: {offset: -11s}}
     - {nodes: n1, clock: {offset: 14s}}
 network: {connection_timeout: 1900ms, link: {latency: {low: 6200us}}}
 disk:

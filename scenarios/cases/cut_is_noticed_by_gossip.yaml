@@ -13,7 +13,7 @@ cluster:
     - {nodes: all, rack: r1}
     - {nodes: n2, rack: r2}
     - {nodes: "n1 n3"}
-    - {nodes: n2, clock: {offset: -2m}}
+    - {nodes: n2, clock: {offset: -8s}}
   keyspace: {n: 1, r: 1, w: 1, dw: 1, pr: 0, pw: 0, sloppy: false, strict: true}
   keyspaces:
     - name: second

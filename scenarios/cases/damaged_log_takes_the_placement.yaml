@@ -32,7 +32,7 @@ cluster:
   node_settings:
     # At version 8 the files have the bytes that the rot was drawn for.
     - {nodes: all, old_program: true}
-    - {nodes: n2, clock: {offset: 19s}}
+    - {nodes: n2, clock: {offset: 8s}}
   step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}
   flow_control: false

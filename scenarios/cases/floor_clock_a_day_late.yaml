@@ -16,6 +16,8 @@ name: floor_clock_a_day_late
 duration: 9s
 cluster:
   nodes: 3
+  node_settings:
+    - {nodes: n3, clock: {offset: -11s}}
   keyspace: {n: 3, r: 1, w: 1, dw: 0}
   partitions: 1
   request_timeout: 200ms

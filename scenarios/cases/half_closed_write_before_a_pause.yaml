@@ -34,7 +34,7 @@ cluster:
   store: {sync: never, sync_interval: 280ms, log_segment: 64KiB, table: 32KiB, cache: 16KiB}
   limits: {slowlog: 64}
   node_settings:
-    - {nodes: n2, clock: {offset: -2m}}
+    - {nodes: n2, clock: {offset: -8s}}
   flow_control: false
 network: {connection_timeout: 640ms, link: {latency: {low: 300us}}}
 disk:

@@ -7,6 +7,8 @@ name: old_disk_repeats_an_incarnation
 duration: 4s
 cluster:
   nodes: 3
+  node_settings:
+    - {nodes: n3, clock: {offset: -11s}}
   keyspace: {n: 3, r: 1, w: 3, sloppy: false, dw: 0}
   partitions: 1
   gossip_interval: 3s

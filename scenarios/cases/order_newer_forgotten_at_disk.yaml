@@ -11,7 +11,7 @@ cluster:
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
   node_settings:
-    - {nodes: n1, clock: {offset: -12s}}
+    - {nodes: n1, clock: {offset: -8s}}
   store: {cache: 4KiB, memtable: 4KiB, table: 8KiB, block: 512, log_segment: 16KiB}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 clients:

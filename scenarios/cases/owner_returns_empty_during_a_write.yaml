@@ -27,7 +27,7 @@ cluster:
   limits: {}
   clock: {offset: -204ms}
   node_settings:
-    - {nodes: random, clock: {offset: 2m}}
+    - {nodes: random, clock: {offset: 8s}}
   store: {log_segment: 256KiB}
 network: {connection_timeout: 500ms, link: {latency: {low: 200us, high: 8ms}}}
 disk:

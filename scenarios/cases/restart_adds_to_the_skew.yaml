@@ -11,6 +11,9 @@ cluster:
   checks_strict: false
   nodes: 5
   node_settings:
+    - {nodes: n3, clock: {offset: -11s}}
+    - {nodes: n4, clock: {offset: -22s}}
+    - {nodes: n5, clock: {offset: -33s}}
     - {nodes: all, datacentre: west}
     - {nodes: "n1 n3", datacentre: east}
     - {nodes: n1, clock: {offset: 33s}}

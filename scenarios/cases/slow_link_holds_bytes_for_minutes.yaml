@@ -24,7 +24,7 @@ cluster:
   restart_after_halt: 270ms
   store: {sync: always, sync_interval: 240ms, log_segment: 64KiB, memtable: 16KiB}
   node_settings:
-    - {nodes: n2, clock: {offset: "400 days"}}
+    - {nodes: n2, clock: {offset: 8s}}
 network: {connection_timeout: 18s}
 disk:
   sync_latency: {low: 500us, high: 30ms}

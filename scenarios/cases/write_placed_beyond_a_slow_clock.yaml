@@ -33,6 +33,7 @@ cluster:
     cache: 2048
     block: 2048
   node_settings:
+    - {nodes: n2, clock: {offset: -11s}}
     - {nodes: n3, clock: {offset: "-400 days"}}
 network: {connection_timeout: 5700ms, link: {latency: {low: 300us}}}
 disk:

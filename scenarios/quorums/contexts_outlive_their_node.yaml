@@ -6,7 +6,7 @@ duration: 9s
 cluster:
   nodes: 3
   keyspace: {n: 3, r: 1, w: 1}
-  node_settings: [{nodes: n1, clock: {offset: -10s}}]
+  node_settings: [{nodes: n1, clock: {offset: -9s}}]
 clients:
   - {count: 4, nodes: "n2 n3", node: any, rate: 60, start: 1s, keys: 20, mix: {put: 1}, context: last}
 faults:

@@ -10,7 +10,7 @@ cluster:
   partitions: 64
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
-  node_settings: [{nodes: n1, clock: {offset: -12s}}]
+  node_settings: [{nodes: n1, clock: {offset: -9s}}]
 clients:
   - {name: here, count: 4, nodes: n1, start: 1s, think_time: {low: 1ms, high: 10ms}, keys: 10, mix: {set: 1}}
   - {name: reader, count: 4, nodes: n1, start: 1s, think_time: {low: 1ms, high: 10ms}, keys: 10, mix: {put: 1}}

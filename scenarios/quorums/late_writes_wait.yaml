@@ -1,5 +1,5 @@
 # Proves that a write which waits for its replica's disk still learns that it comes late. The clock
-# of n1 is twelve seconds late and its links are slow, so its SETs come after newer ones that it has
+# of n1 is nine seconds late and its links are slow, so its SETs come after newer ones that it has
 # not heard of. Caches and memtables are so small that most replicas must read the key from the disk
 # first, and only then can say that they hold something newer.
 name: late_writes_wait
@@ -10,7 +10,7 @@ cluster:
   partitions: 64
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, sloppy: false}
-  node_settings: [{nodes: n1, clock: {offset: -12s}}]
+  node_settings: [{nodes: n1, clock: {offset: -9s}}]
   store: {cache: 4KiB, memtable: 4KiB, table: 8KiB, block: 512, log_segment: 16KiB}
 disk: {queue_depth: 4, read_latency: {low: 1ms, high: 5ms}}
 clients:

@@ -15,7 +15,7 @@ operations:
   - {at: 5s, client: second1, set: k0}
 faults:
   - {at: 1s, for: 1500ms, kind: crash, nodes: n3}
-  - {at: 1200ms, kind: clock_step, nodes: n1, by: 60s}
+  - {at: 1200ms, kind: clock_step, nodes: n1, by: 9s}
   - {at: 2s, for: 5s, kind: crash, nodes: n1}
   - {at: 2s, for: 500ms, kind: disk_wipe, nodes: n2}
 # `quorums` would notice a wrong query at once. This is about the order of the two writes.

@@ -18,9 +18,9 @@ clients:
   - {name: loyal, count: 3, start: 2s, rate: 60, failover: false, retries: 20, keys: 40, key_prefix: "loyal:", mix: {get: 2, set: 3, remove: 1}}
 faults:
   - {at: 4s, for: 1s, kind: stop, nodes: n1}
-  - {at: 4800ms, kind: clock_step, nodes: n1, by: -20s..-10s}
+  - {at: 4800ms, kind: clock_step, nodes: n1, by: -9s..-6s}
   - {at: 8s, for: 1s, kind: stop, nodes: n2}
-  - {at: 8800ms, kind: clock_step, nodes: n2, by: -20s..-10s}
+  - {at: 8800ms, kind: clock_step, nodes: n2, by: -9s..-6s}
   - {at: 12s, for: 1s, kind: stop, nodes: n3}
 expect:
   figures:

@@ -22,7 +22,7 @@ enum health {
     HEALTH_DOWN,       /* silent, stopping, or not ready by its own word */
     HEALTH_NO_QUORUM,  /* The node answers, but with errors. */
     HEALTH_UNKNOWN,    /* out of reach of a node that is cut off, and so probably better off */
-    HEALTH_STALLED,    /* The node's disk does not answer. */
+    HEALTH_STALLED,    /* The node's disk does not answer, or its clock stands alone. */
     HEALTH_READS_ONLY, /* The node's disk is full, or it is short of memory. */
     HEALTH_SLOW,       /* The node is slow, or has only just recovered. */
     HEALTH_SOUND,

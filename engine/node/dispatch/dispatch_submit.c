@@ -1,9 +1,26 @@
 /* Gives each operation of a session to the module that carries it out. */
+#include "engine/base/mark.h"
 #include "engine/node/admin/admin.h"
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
 #include "engine/node/listing/listing.h"
 #include "engine/node/peers/peers.h"
+
+static bool is_about_keys(enum operation_kind kind) {
+    return kind == OPERATION_GET || kind == OPERATION_PUT || kind == OPERATION_DELETE ||
+           kind == OPERATION_UPDATE || kind == OPERATION_SCAN || kind == OPERATION_LIST ||
+           kind == OPERATION_FLUSH || kind == OPERATION_COUNT;
+}
+
+/* A scan of what this node holds is for operators, and judges no deadline. */
+static const char *why_no_keys(struct node *node, enum operation_kind kind) {
+    const char *refusal = kind == OPERATION_SCAN ? NULL : lone_clock_refusal(node);
+    if (refusal == NULL)
+        return settings_match_refusal(node);
+    MARK(node, CLIENT_REFUSED_FOR_CLOCK);
+    node->figures.clock_refusals++;
+    return refusal;
+}
 
 void node_submit(struct node *node, const struct operation *operation) {
     if (node->phase != NODE_SERVING && (node->phase != NODE_STOPPING || node->close_began)) {
@@ -14,12 +31,9 @@ void node_submit(struct node *node, const struct operation *operation) {
         operation_fail(node, operation, OPERATION_BUSY, "this node is overloaded");
         return;
     }
-    const char *refusal = settings_match_refusal(node);
-    bool is_local = operation->kind != OPERATION_GET && operation->kind != OPERATION_PUT &&
-                    operation->kind != OPERATION_DELETE && operation->kind != OPERATION_UPDATE &&
-                    operation->kind != OPERATION_SCAN && operation->kind != OPERATION_LIST &&
-                    operation->kind != OPERATION_FLUSH && operation->kind != OPERATION_COUNT;
-    if (refusal != NULL && !is_local) {
+    const char *refusal =
+        is_about_keys(operation->kind) ? why_no_keys(node, operation->kind) : NULL;
+    if (refusal != NULL) {
         operation_fail(node, operation, OPERATION_UNAVAILABLE, refusal);
         return;
     }

@@ -5,10 +5,9 @@
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
 
-enum { MILLISECONDS = 1000, LASTED_SECONDS = 5 };
+enum { MILLISECONDS = 1000 };
 
-/* "25 hours": in the largest unit of which there are at least two. */
-static void append_span(struct buffer *to, uint64_t milliseconds) {
+void clock_skew_append_span(struct buffer *to, uint64_t milliseconds) {
     static const struct {
         uint32_t seconds;
         const char *name;
@@ -24,7 +23,7 @@ static void append_span(struct buffer *to, uint64_t milliseconds) {
 static void warn(struct node *node, uint32_t member, const struct clock_skew *skew) {
     struct buffer words = {0};
     text_append(&words, "has a clock that is ");
-    append_span(&words, skew->milliseconds);
+    clock_skew_append_span(&words, skew->milliseconds);
     text_append(&words, skew->is_ahead ? " ahead of" : " behind");
     text_append(&words, " this node's: check the time service of both machines");
     buffer_put_u8(&words, 0);
@@ -37,7 +36,8 @@ static enum clock_skew_finding judge(const struct node *node, const struct clock
     uint64_t limit = (uint64_t)CLOCK_SKEW_LARGE_SECONDS * MILLISECONDS;
     if (skew->milliseconds < (skew->finding == SKEW_LARGE ? limit / 2 : limit))
         return SKEW_SMALL;
-    struct instant due = instant_after(skew->suspected_at, duration_of_seconds(LASTED_SECONDS));
+    struct instant due =
+        instant_after(skew->suspected_at, duration_of_seconds(CLOCK_SKEW_LASTED_SECONDS));
     bool has_lasted = skew->finding == SKEW_LARGE ||
                       (skew->finding == SKEW_SUSPECTED && instant_reached(node->now, due));
     return skew->is_ahead || has_lasted ? SKEW_LARGE : SKEW_SUSPECTED;
@@ -48,7 +48,6 @@ void clock_skew_hear(struct node *node, uint32_t member, struct wall_time told) 
     enum clock_skew_finding before = skew->finding;
     uint64_t own = node->wall.milliseconds;
     skew->told = told;
-    skew->told_at = node->now;
     skew->is_ahead = told.milliseconds > own;
     skew->milliseconds = skew->is_ahead ? told.milliseconds - own : own - told.milliseconds;
     skew->finding = judge(node, skew);
@@ -64,21 +63,23 @@ void clock_skew_hear(struct node *node, uint32_t member, struct wall_time told) 
 
 enum { MEMBERS_FOR_EACH_PROBE = 16 };
 
-bool clock_skew_is_told_to_probes(const struct node *node) {
+bool clock_skew_is_slow_to_spread(const struct node *node) {
     return members_count(node) >= MEMBERS_FOR_EACH_PROBE;
 }
 
+void clock_skew_probe(struct node *node, uint32_t member) {
+    struct peer_message probe = {.kind = PEER_PROBE, .member = node->member_ids[member]};
+    if (!is_self(node, member) && peer_is_usable(node, member))
+        (void)peer_send(node, member, &probe);
+}
+
 void clock_skew_ask(struct node *node) {
-    if (!clock_skew_is_told_to_probes(node))
+    if (!clock_skew_is_slow_to_spread(node))
         return;
     uint32_t count = members_count(node), probes = count / MEMBERS_FOR_EACH_PROBE;
     uint64_t first = node->self + membership_heartbeat(node->membership, node->self) * probes;
-    for (uint32_t i = 0; i < probes; i++) {
-        uint32_t member = members_at(node, (uint32_t)((first + i) % count));
-        struct peer_message probe = {.kind = PEER_PROBE, .member = node->member_ids[member]};
-        if (!is_self(node, member) && peer_is_usable(node, member))
-            (void)peer_send(node, member, &probe);
-    }
+    for (uint32_t i = 0; i < probes; i++)
+        clock_skew_probe(node, members_at(node, (uint32_t)((first + i) % count)));
 }
 
 bool clock_skew_offset(struct node *node, uint32_t member, int64_t *milliseconds) {
@@ -90,39 +91,15 @@ bool clock_skew_offset(struct node *node, uint32_t member, int64_t *milliseconds
     return skew->finding != SKEW_UNKNOWN;
 }
 
-static bool share_host(const struct node *node, uint32_t one, uint32_t other) {
+bool clock_skew_share_host(const struct node *node, uint32_t one, uint32_t other) {
     struct bytes host = node->members[one].host;
     return one == other || (host.size > 0 && bytes_equal(host, node->members[other].host));
-}
-
-/* The monotonic clock carries a member's time on, so a step of this node's clock shows at once.
- * Nodes on one host have one clock, and of two hosts nobody can tell which is wrong. */
-bool clock_skew_is_alone(const struct node *node) {
-    uint64_t own = node->wall.milliseconds,
-             limit = (uint64_t)CLOCK_SKEW_LARGE_SECONDS * MILLISECONDS;
-    bool has_heard = false, has_three_hosts = false;
-    uint32_t first_other = MEMBER_NONE;
-    for (uint32_t member = 0; members_next(node, &member); member++) {
-        const struct clock_skew *skew = &node->peers->members[member]->skew;
-        if (share_host(node, node->self, member))
-            continue;
-        first_other = first_other == MEMBER_NONE ? member : first_other;
-        has_three_hosts |= !share_host(node, first_other, member);
-        if (skew->finding == SKEW_UNKNOWN)
-            continue;
-        uint64_t age = duration_between(skew->told_at, node->now).nanoseconds;
-        uint64_t other = skew->told.milliseconds + age / duration_of_milliseconds(1).nanoseconds;
-        if ((own > other ? own - other : other - own) < limit)
-            return false;
-        has_heard = true;
-    }
-    return has_heard && has_three_hosts;
 }
 
 void clock_skew_explain(struct node *node, struct buffer *to) {
     uint32_t heard = 0, differing = 0, first = 0;
     for (uint32_t member = 0; members_next(node, &member); member++) {
-        if (share_host(node, node->self, member) || !peer_is_usable(node, member))
+        if (clock_skew_share_host(node, node->self, member) || !peer_is_usable(node, member))
             continue;
         enum clock_skew_finding finding = node->peers->members[member]->skew.finding;
         heard += finding != SKEW_UNKNOWN;
@@ -133,7 +110,7 @@ void clock_skew_explain(struct node *node, struct buffer *to) {
         return;
     const struct clock_skew *skew = &node->peers->members[first]->skew;
     text_append(to, "its clock is ");
-    append_span(to, skew->milliseconds);
+    clock_skew_append_span(to, skew->milliseconds);
     text_append(to, skew->is_ahead ? " behind that of " : " ahead of that of ");
     buffer_append(to, node->members[first].name);
 }

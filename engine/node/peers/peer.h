@@ -20,6 +20,7 @@
 #include "engine/base/deadlines.h"
 #include "engine/cluster/peer_message.h"
 #include "engine/node/peers/clock_skew.h"
+#include "engine/node/peers/lone_clock.h"
 #include "engine/node/peers/introduction.h"
 #include "engine/node/peers/member_health.h"
 #include "engine/node/peers/node_link.h"
@@ -70,6 +71,7 @@ struct peer {
     uint64_t incarnation, former_incarnation; /* the last two that it has greeted with */
     struct health_record health;
     struct clock_skew skew;
+    struct heard_clock clock;
     struct member_settings settings;
     struct acquaintance acquaintance;
     struct instant expected_until; /* member_health_expect() */

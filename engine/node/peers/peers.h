@@ -13,6 +13,7 @@
  *     write_floor.h     how new a write must be, as members tell each other
  *     gate.h            whether this node has met enough members to serve
  *     clock_skew.h      how far their clocks are apart
+ *     lone_clock.h      whether this node's clock is the wrong one
  *     settings_drift.h  in which other settings they differ
  *     pace.h            how much may be under way on a link
  */
@@ -36,6 +37,7 @@ struct peers {
     struct protocol_range protocol;
     struct settings_match settings_match;
     struct settings_drift drift;
+    struct lone_clock clock;
     struct peer **members; /* by index; the one at self has only its health and its holes */
     LIST_OF(struct peer_change) changes;
     uint32_t changes_told; /* of these, by peers_next_change() */

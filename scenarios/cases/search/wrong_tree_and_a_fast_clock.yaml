@@ -31,6 +31,7 @@ cluster:
   restart_after_halt: 600ms
   store: {sync: interval, sync_interval: 2s, log_segment: 64KiB}
   node_settings:
+    - {nodes: n1, clock: {offset: 11s}}
     - {nodes: all, old_program: true}
   step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}

@@ -102,6 +102,22 @@ static bool is_stopped_by_loss(const struct member_link *link) {
            strstr(link->node.problem.sentence, "data was lost") != NULL;
 }
 
+static bool is_stopped_by_clock(const struct member_link *link) {
+    return client_is_refused(&link->node, "UNAVAILABLE") &&
+           strstr(link->node.problem.sentence, "this node's clock") != NULL;
+}
+
+/* A member whose clock stands alone lists the keys that it holds, but reads none. */
+static uint32_t next_reader(const struct export *export, uint32_t member) {
+    for (uint32_t i = 1; i < export->links->count; i++) {
+        uint32_t other = (member + i) % export->links->count;
+        const struct member_link *link = &export->links->items[other];
+        if (!link->is_absent && !is_stopped_by_clock(link))
+            return other;
+    }
+    return member;
+}
+
 /* --- values ----------------------------------------------------------------------------------- */
 
 static redisReply *ask_patiently(struct export *export, struct member_link *link,
@@ -190,6 +206,8 @@ static bool take_values(struct export *export, bool is_pipelined) {
         struct key_name key = key_of(export, wanted);
         redisReply *reply = is_pipelined ? receive_read(&link->node, key)
                                          : ask_patiently(export, link, "DGET", key, " EXPIRY");
+        if (reply == NULL && is_pipelined && is_stopped_by_clock(link))
+            wanted->member = next_reader(export, wanted->member);
         if (reply == NULL && !is_pipelined && is_stopped_by_loss(link)) {
             export->stopped++;
             continue;

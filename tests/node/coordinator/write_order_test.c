@@ -116,6 +116,7 @@ static void the_later_write_wins_through_whatever_nodes_and_clocks(void **state)
     for (uint32_t first = 0; first < 5; first++) {
         for (uint32_t second = 0; second < 5; second++) {
             struct small_cluster *cluster = create(5, false);
+            small_cluster_scatter_clocks(cluster);
             set_clock(cluster, first, 30 * HOUR);
             if (second != first)
                 set_clock(cluster, second, -HOUR);
@@ -135,7 +136,7 @@ static void make_first_owner_late(struct small_cluster *cluster, const char *key
     uint32_t late = small_cluster_owner(cluster, key, 0);
     uint32_t other = small_cluster_owner(cluster, key, 1);
     uint32_t third = small_cluster_owner(cluster, key, 2);
-    set_clock(cluster, other, 60 * 1000);
+    set_clock(cluster, other, 9000);
     small_cluster_cut(cluster, late, other);
     small_cluster_cut(cluster, late, third);
     assert_string_equal(small_cluster_ask(cluster, other, "SET", key, "ahead", NULL), "+OK");
@@ -192,13 +193,14 @@ static void n0_alone_waits_for_all(struct node_config *config) {
     config->keyspaces = &all;
 }
 
-/* Two replicas have a write of their own each. The clocks are so many milliseconds ahead. */
+/* Two replicas have a write of their own each. The clocks are so many milliseconds ahead, and no
+ * two agree, so that all nodes serve. */
 static void write_after_two_others(const int64_t ahead[3]) {
     struct small_cluster *cluster = small_cluster_create(&(struct small_cluster_options){
         .nodes = 3, .n = 3, .r = 3, .w = 1, .configure = n0_alone_waits_for_all});
     small_cluster_start_all(cluster);
     for (uint32_t node = 0; node < 3; node++)
-        set_clock(cluster, node, ahead[node]);
+        set_clock(cluster, node, ahead[node] + 15000 * (int64_t)node);
     for (uint32_t node = 0; node < 3; node++)
         small_cluster_cut(cluster, node, (node + 1) % 3);
     for (uint32_t node = 1; node < 3; node++)
@@ -239,6 +241,7 @@ static void the_later_timestamp_is_on_as_many_disks_as_the_write_asks_for(void *
         .nodes = 3, .n = 3, .r = 1, .w = 1, .sync = STORE_SYNC_NEVER, .configure = without_repairs};
     struct small_cluster *cluster = small_cluster_create(&options);
     small_cluster_start_all(cluster);
+    small_cluster_scatter_clocks(cluster);
     set_clock(cluster, 1, 2 * 24 * 3600 * 1000);
     small_cluster_cut(cluster, 0, 1);
     assert_string_equal(small_cluster_ask(cluster, 1, "SET", "k", "a", NULL), "+OK");
@@ -303,6 +306,7 @@ static void a_node_that_reaches_one_owner_lets_it_ask_for_the_timestamp(void **s
     struct small_cluster *cluster = create_strict(4, STORE_SYNC_INTERVAL);
     uint32_t stranger = stranger_of(cluster, "k", 0);
     uint32_t ahead = small_cluster_owner(cluster, "k", 1);
+    small_cluster_scatter_clocks(cluster);
     set_clock(cluster, ahead, 2 * 24 * 3600 * 1000);
     assert_string_equal(small_cluster_ask(cluster, ahead, "SET", "k", "one", NULL), "+OK");
     small_cluster_cut(cluster, stranger, ahead);

@@ -262,9 +262,9 @@ static void an_expired_key_is_not_shown(void **state) {
     (void)state;
     add_keyspace("", 3, 2, 2);
     start(3);
-    assert_string_equal(ASK(0, "SET", "key:1;", "v", "EX", "100"), "+OK");
+    assert_string_equal(ASK(0, "SET", "key:1;", "v", "EX", "8"), "+OK");
     expect_keys(3, 1, 2);
-    small_cluster_set_clock(cluster, 0, 101000);
+    small_cluster_set_clock(cluster, 0, 9000);
     assert_string_equal(ASK(0, "KEYS", "*"), "[]");
     expect_size(1, 0);
     assert_string_equal(ASK(1, "KEYS", "*"), "[key:1;]");

@@ -62,6 +62,8 @@ static void nodes_go_on_where_they_were_when_all_clocks_were_set_back_meanwhile(
 static void a_slow_clock_that_is_corrected_puts_no_timestamps_ahead(void **state) {
     (void)state;
     struct small_cluster *cluster = small_cluster_running(NODES, 3, 2, 2, true);
+    /* No two clocks agree, so the slow node serves. */
+    small_cluster_set_clock(cluster, 1, -HOUR_MILLISECONDS);
     for (uint32_t i = 0; i < 4; i++) {
         small_cluster_stop(cluster, 2);
         small_cluster_set_clock(cluster, 2, i % 2 == 0 ? -8 * HOUR_MILLISECONDS : 0);

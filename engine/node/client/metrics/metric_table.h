@@ -358,6 +358,10 @@
       "Set while this node has lost its cluster's placement, and has met no member that has it.")  \
     X("clock_warning", "dunlin_clock_wrong", BY(clock_warning),                                    \
       "Set when this node's clock is far from those of most members.")                             \
+    X("clock_problem", "dunlin_clock_alone", BY(clock_problem),                                    \
+      "Set while this node serves no keys, because its clock agrees with no other.")               \
+    X("clock_refusals", "dunlin_clock_refusals_total", NODE(clock_refusals),                       \
+      "Operations of clients that it has refused for that reason.")                                \
     X("", "dunlin_clock_offset_seconds{member}", BY(clock_offsets),                                \
       "How far the member's clock is ahead of this node's, less the network delay.")
 

@@ -35,14 +35,14 @@ metric_value metric_write_release, metric_write_run_id, metric_write_port, metri
     metric_write_authority, metric_write_blocked_clients, metric_write_store_state,
     metric_write_disk_free, metric_write_watermark_age, metric_write_watermark_obstacle,
     metric_write_expired_keys, metric_write_expiry_lag, metric_write_expiry_obstacle,
-    metric_write_clock_warning, metric_write_clock_offsets, metric_write_cluster_id,
-    metric_write_ready, metric_write_settings_problem, metric_write_members_up,
-    metric_write_members_down, metric_write_members, metric_write_member_hints,
-    metric_write_margins, metric_write_keys_held, metric_write_actor, metric_write_move_obstacle,
-    metric_write_read_obstacle, metric_write_phase_obstacle, metric_write_plan_obstacle,
-    metric_write_listed_keys, metric_write_differing_settings, metric_write_disk_growth,
-    metric_write_disk_lasts, metric_write_placement_warning, metric_write_member_slow,
-    metric_write_is_slow;
+    metric_write_clock_warning, metric_write_clock_problem, metric_write_clock_offsets,
+    metric_write_cluster_id, metric_write_ready, metric_write_settings_problem,
+    metric_write_members_up, metric_write_members_down, metric_write_members,
+    metric_write_member_hints, metric_write_margins, metric_write_keys_held, metric_write_actor,
+    metric_write_move_obstacle, metric_write_read_obstacle, metric_write_phase_obstacle,
+    metric_write_plan_obstacle, metric_write_listed_keys, metric_write_differing_settings,
+    metric_write_disk_growth, metric_write_disk_lasts, metric_write_placement_warning,
+    metric_write_member_slow, metric_write_is_slow;
 
 /* metric_values_connections.c */
 metric_value metric_write_closed_connections, metric_write_subscribers;

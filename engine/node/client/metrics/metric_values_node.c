@@ -193,6 +193,11 @@ void metric_write_clock_warning(struct metric_writer *out, struct metric_sources
     write_warning(out, buffer_bytes(&from->scratch));
 }
 
+void metric_write_clock_problem(struct metric_writer *out, struct metric_sources *from) {
+    lone_clock_explain(from->engine, empty_scratch(from));
+    write_warning(out, buffer_bytes(&from->scratch));
+}
+
 void metric_write_clock_offsets(struct metric_writer *out, struct metric_sources *from) {
     for (uint32_t member = 0; members_next(from->engine, &member); member++) {
         int64_t milliseconds;

@@ -46,6 +46,8 @@ static bool reaches_quorums(struct node *node, const struct keyspace *keyspace, 
 }
 
 bool node_refuses_key(struct node *node, struct bytes key, bool writes) {
+    if (lone_clock_refusal(node) != NULL)
+        return true;
     if (writes && node->memory_is_short)
         return true;
     return node->peers->was_minority &&
@@ -118,6 +120,8 @@ static const char *own_obstacle(const struct node *node) {
     if (disk != STORE_CONDITION_SOUND && disk != STORE_CONDITION_TROUBLED &&
         disk != STORE_CONDITION_FULL && disk != STORE_CONDITION_STALLED)
         return "the disk fails";
+    if (lone_clock_refusal(node) != NULL)
+        return lone_clock_refusal(node);
     if (own_ailment(node) != NULL && member_health_finds_better(node))
         return own_ailment(node);
     if (first_placement_is_lost(node))

@@ -11,6 +11,7 @@
 #include "engine/redis/glob.h"
 
 enum { NAME_SIZE = 10, RETRY_MILLISECONDS = 10, LOOK_MILLISECONDS_MAX = 60000 };
+enum { CLOCK_LOOK_MILLISECONDS = 1000 }; /* while a wrong clock may have made an entry due */
 enum { FILTER_BYTES_MAX = 1 << 20 };
 
 static struct bytes name_of(uint64_t number, uint8_t name[NAME_SIZE]) {
@@ -202,9 +203,12 @@ static uint64_t remove_oldest(struct node *node, struct set_aside *aside) {
     struct reader reader = reader_of(entry);
     uint64_t due = reader_u64(&reader) + node->config.set_aside_for.nanoseconds / 1000000;
     struct bytes key = reader_bytes(&reader);
-    bool is_young = due > node->wall.milliseconds && !reader.failed;
+    bool is_due = due <= node->wall.milliseconds;
+    bool is_clock_checked = node->takes_clients && !lone_clock_is_doubted(node);
+    bool is_young = !(is_due && is_clock_checked) && !reader.failed;
     if (is_young && aside->filters.size == 0)
-        return min_u64(due - node->wall.milliseconds, LOOK_MILLISECONDS_MAX);
+        return is_due ? CLOCK_LOOK_MILLISECONDS
+                      : min_u64(due - node->wall.milliseconds, LOOK_MILLISECONDS_MAX);
     bool stays = is_young && !is_filtered(node, full_key_split(key));
     return take_oldest(node, aside, entry, stays) ? 0 : RETRY_MILLISECONDS;
 }

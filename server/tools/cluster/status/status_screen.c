@@ -184,14 +184,15 @@ static bool is_repeated(const struct cluster_view *view, uint32_t place) {
     return false;
 }
 
-/* A wrong clock loses nothing, so it is a warning and no problem. */
 static void print_warnings(FILE *file, const char *name, const struct node_answer *answer) {
     char text[256];
     if (answer->kind != NODE_ANSWERED)
         return;
-    if (info_text(answer->info, "clock_warning", text, sizeof text) && text[0] != 0)
+    /* The verdict names such a clock, which is also why updates pass it over. */
+    bool is_alone = info_text(answer->info, "clock_problem", text, sizeof text) && text[0] != 0;
+    if (!is_alone && info_text(answer->info, "clock_warning", text, sizeof text) && text[0] != 0)
         fprintf(file, "%s: warning: %s\n", name, text);
-    if (info_text(answer->info, "is_slow", text, sizeof text) && text[0] == '1')
+    if (!is_alone && info_text(answer->info, "is_slow", text, sizeof text) && text[0] == '1')
         fprintf(file,
                 "%s: warning: it is slow to answer other nodes or cannot write, so updates pass it "
                 "over\n",
@@ -253,7 +254,8 @@ static void print_repair(FILE *file, const char *name, const redisReply *info) {
 /* What a node says of itself, or why it does not answer. */
 static void print_remarks(FILE *file, const struct cluster_view *view, uint32_t place) {
     const struct node_view *node = &view->nodes[view->by_name[place]];
-    if (node->problem[0] != 0 && node->state != STATE_DOWN && !is_repeated(view, place))
+    if (node->problem[0] != 0 && node->state != STATE_DOWN && !node->has_lone_clock &&
+        !is_repeated(view, place))
         fprintf(file, "%s: %s\n", node->name, node->problem);
     print_warnings(file, node->name, &view->answers[view->by_name[place]]);
     print_upkeep(file, node->name, view->answers[view->by_name[place]].info);

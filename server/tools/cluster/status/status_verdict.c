@@ -158,6 +158,14 @@ bool status_losses_print(FILE *file, const struct cluster_view *view) {
     return has_any;
 }
 
+static void print_lone_clocks(FILE *file, const struct cluster_view *view) {
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        const struct node_view *node = &view->nodes[view->by_name[i]];
+        if (node->has_lone_clock)
+            fprintf(file, "%s: %s\n", node->name, node->problem);
+    }
+}
+
 void status_verdict_print(const struct screen *screen, const struct cluster_view *view) {
     print_state(screen, view);
     if (view->state == CLUSTER_UNREACHABLE) {
@@ -168,6 +176,7 @@ void status_verdict_print(const struct screen *screen, const struct cluster_view
     for (uint32_t i = 0; i < view->node_count; i++)
         up += view->copies.members[i].serves;
     fprintf(screen->file, "  %u of %u nodes serve\n", up, view->node_count);
+    print_lone_clocks(screen->file, view);
     if (view->unit == FAILS_HOST)
         status_hosts_print(screen, view);
     if (status_losses_print(screen->file, view))

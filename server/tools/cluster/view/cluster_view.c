@@ -121,6 +121,8 @@ static enum node_state own_state(struct node_view *node, const redisReply *info)
     static const char *const PROBLEMS[] = {"settings_problem", "placement_warning",
                                            "store_problem"};
     node->problem[0] = 0;
+    (void)info_text(info, "clock_problem", node->problem, sizeof node->problem);
+    node->has_lone_clock = node->problem[0] != 0;
     for (size_t i = 0; node->problem[0] == 0 && i < sizeof PROBLEMS / sizeof *PROBLEMS; i++)
         (void)info_text(info, PROBLEMS[i], node->problem, sizeof node->problem);
     if (node->problem[0] == 0 && node->is_short_of_memory)

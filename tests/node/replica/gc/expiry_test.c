@@ -147,6 +147,7 @@ static void a_fast_clock_removes_nothing_and_makes_no_difference(void **state) {
     (void)state;
     struct small_cluster *cluster = create(NODES, repair_cluster_repairs_often);
     ASSERT_REPLY(cluster, 0, "+OK", "SET", "k", "v", "EX", "700");
+    small_cluster_scatter_clocks(cluster);
     small_cluster_set_clock(cluster, 1, HOUR);
     ASSERT_REPLY(cluster, 0, ":0", "DEL", "other");
     run(cluster, 30);
@@ -163,10 +164,12 @@ static void an_update_by_a_clock_days_ahead_is_removed_when_the_others_get_there
     struct small_cluster *cluster = create(NODES, repair_cluster_repairs_often);
     uint32_t owner = small_cluster_owner(cluster, "k", 0), other = (owner + 1) % NODES;
     ASSERT_REPLY(cluster, other, "+OK", "SET", "k", "v");
+    small_cluster_scatter_clocks(cluster);
     small_cluster_set_clock(cluster, owner, (int64_t)48 * HOUR);
     run(cluster, 1);
     ASSERT_REPLY(cluster, other, ":1", "EXPIRE", "k", "5");
-    small_cluster_set_clock(cluster, owner, 0);
+    for (uint32_t node = 0; node < NODES; node++)
+        small_cluster_set_clock(cluster, node, 0);
     run(cluster, 40);
     ASSERT_REPLY(cluster, other, "(nil)", "GET", "k");
     assert_entries(cluster, NODES, 2);

@@ -214,7 +214,7 @@ static void a_restart_goes_on_where_the_last_life_ended(void **state) {
 static void disturb(struct small_cluster *cluster, struct prng *prng, bool loses) {
     uint32_t node = prng_below(prng, 3), what = prng_below(prng, 8);
     if (what == 0) {
-        small_cluster_set_clock(cluster, node, (int64_t)prng_below(prng, 20000) - 10000);
+        small_cluster_set_clock(cluster, node, (int64_t)prng_below(prng, 9800) - 4900);
     } else if (what == 1) {
         small_cluster_cut(cluster, node, (node + 1) % 3);
         small_cluster_run(cluster, duration_of_milliseconds(prng_below(prng, 2000)));

@@ -11,6 +11,7 @@
 #include "engine/node/core/placement.h"
 #include "engine/node/listing/key_page.h"
 #include "engine/node/peers/clock_skew.h"
+#include "engine/node/peers/lone_clock.h"
 #include "engine/node/peers/member_health.h"
 #include "engine/node/peers/settings_drift.h"
 #include "engine/node/repair/filling.h"
@@ -473,6 +474,10 @@ struct filling_progress filling_progress(const struct node *node) {
 bool clock_skew_offset(struct node *node, uint32_t member, int64_t *milliseconds) {
     (void)node, (void)member, (void)milliseconds;
     return false;
+}
+
+void lone_clock_explain(struct node *node, struct buffer *to) {
+    (void)node, (void)to;
 }
 
 void clock_skew_explain(struct node *node, struct buffer *to) {

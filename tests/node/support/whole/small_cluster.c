@@ -207,6 +207,12 @@ void small_cluster_run(struct small_cluster *cluster, struct duration duration) 
     cluster->now = until;
 }
 
+void small_cluster_scatter_clocks(struct small_cluster *cluster) {
+    for (uint32_t node = 0; node < cluster->options.nodes; node++)
+        small_cluster_set_clock(cluster, node, 11000 * (int64_t)node);
+    small_cluster_run(cluster, duration_of_seconds(5));
+}
+
 void small_cluster_set_clock(struct small_cluster *cluster, uint32_t node, int64_t offset) {
     cluster->nodes[node].clock_offset = offset;
 }

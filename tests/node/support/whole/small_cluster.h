@@ -73,6 +73,9 @@ void small_cluster_stall(struct small_cluster *cluster, uint32_t from, uint32_t 
 void small_cluster_freeze(struct small_cluster *cluster, uint32_t node, bool frozen);
 /* What the node believes the time of day to be, in milliseconds from the truth. */
 void small_cluster_set_clock(struct small_cluster *cluster, uint32_t node, int64_t offset);
+/* Sets the clocks 11 s apart from each other, and lets the nodes hear of it. No clock then stands
+ * alone, so a node serves clients however far its own is set afterwards. */
+void small_cluster_scatter_clocks(struct small_cluster *cluster);
 /* Disk operations of the node wait until released. */
 void small_cluster_hold_disk(struct small_cluster *cluster, uint32_t node, bool held);
 /* The same for syncs of files alone: what is written stays in the cache of the system. */

@@ -1,0 +1,171 @@
+#include "engine/node/peers/lone_clock.h"
+
+#include "engine/base/mark.h"
+#include "engine/base/min_max.h"
+#include "engine/base/text.h"
+#include "engine/node/core/core.h"
+#include "engine/node/core/narration.h"
+#include "engine/node/peers/peers.h"
+
+enum {
+    LIMIT_MILLISECONDS = CLOCK_SKEW_LARGE_SECONDS * 1000,
+    STEP_MILLISECONDS = 100,   /* A smaller step of this node's clock waits for the heartbeat. */
+    DELAY_MILLISECONDS = 1000, /* A message is seldom held up for longer. */
+    NANOSECONDS_PER_MILLISECOND = 1000000,
+};
+
+static int64_t origin_of(const struct node *node, struct wall_time wall) {
+    return (int64_t)min_u64(wall.milliseconds, INT64_MAX / 2) -
+           (int64_t)(node->now.nanoseconds / NANOSECONDS_PER_MILLISECOND);
+}
+
+static uint64_t distance(int64_t one, int64_t other) {
+    return (uint64_t)(one > other ? one - other : other - one);
+}
+
+static struct heard_clock *clock_of(const struct node *node, uint32_t member) {
+    return &node->peers->members[member]->clock;
+}
+
+/* Nodes on one host have one clock. */
+static bool is_witness(const struct node *node, uint32_t member) {
+    return clock_of(node, member)->is_known && !clock_skew_share_host(node, node->self, member);
+}
+
+static bool agrees(const struct node *node, uint32_t member, int64_t origin) {
+    return distance(clock_of(node, member)->origin, origin) < LIMIT_MILLISECONDS;
+}
+
+static bool is_disputed(const struct node *node, int64_t own) {
+    bool has_witness = false;
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (!is_witness(node, member))
+            continue;
+        if (agrees(node, member, own))
+            return false;
+        has_witness = true;
+    }
+    return has_witness;
+}
+
+static bool find_agreeing_hosts(const struct node *node, uint32_t found[2]) {
+    for (uint32_t one = 0; members_next(node, &one); one++) {
+        if (!is_witness(node, one))
+            continue;
+        for (uint32_t other = one + 1; members_next(node, &other); other++) {
+            if (is_witness(node, other) && agrees(node, other, clock_of(node, one)->origin) &&
+                !clock_skew_share_host(node, one, other)) {
+                found[0] = one;
+                found[1] = other;
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static void log_change(struct node *node) {
+    if (!node->peers->clock.is_alone) {
+        MARK(node, CLOCK_REJOINS);
+        narrate(node, NOTE_INFO, "its clock no longer stands alone: it serves keys again");
+        return;
+    }
+    MARK(node, CLOCK_STANDS_ALONE);
+    struct buffer words = {0};
+    lone_clock_explain(node, &words);
+    buffer_put_u8(&words, 0);
+    narrate(node, NOTE_WARNING, (const char *)words.data);
+    buffer_deinit(&words);
+}
+
+/* All clocks may have jumped, or this machine was suspended. One answer shows that. */
+static void ask_witnesses(struct node *node) {
+    for (uint32_t i = 0; i < 2; i++)
+        clock_skew_probe(node, node->peers->clock.witnesses[i]);
+}
+
+static void review(struct node *node) {
+    struct lone_clock *own = &node->peers->clock;
+    bool was_alone = own->is_alone;
+    own->origin = origin_of(node, node->wall);
+    own->is_disputed = is_disputed(node, own->origin);
+    own->is_alone = own->is_disputed && find_agreeing_hosts(node, own->witnesses);
+    if (own->is_alone == was_alone)
+        return;
+    own->since = node->now;
+    log_change(node);
+    if (own->is_alone)
+        ask_witnesses(node);
+}
+
+void lone_clock_look(struct node *node) {
+    if (distance(origin_of(node, node->wall), node->peers->clock.origin) >= STEP_MILLISECONDS)
+        review(node);
+}
+
+/* A message that was held up looks like one from a clock that was set back. So such news counts
+ * against this node only when it has lasted. */
+static bool may_be_held_up(struct node *node, struct heard_clock *clock, int64_t told) {
+    if (!clock->is_known || told > clock->origin - DELAY_MILLISECONDS ||
+        distance(told, origin_of(node, node->wall)) < LIMIT_MILLISECONDS)
+        return false;
+    if (!clock->seems_set_back)
+        clock->set_back_at = node->now;
+    return instant_before(node->now, instant_after(clock->set_back_at,
+                                                   duration_of_seconds(CLOCK_SKEW_LASTED_SECONDS)));
+}
+
+void lone_clock_hear(struct node *node, uint32_t member, struct wall_time told) {
+    struct heard_clock *clock = clock_of(node, member);
+    int64_t origin = origin_of(node, told);
+    clock->seems_set_back = may_be_held_up(node, clock, origin);
+    if (clock->seems_set_back)
+        return;
+    clock->is_known = true;
+    clock->origin = origin;
+    review(node);
+}
+
+static bool hears_of_other_time(const struct node *node) {
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (is_witness(node, member) && (clock_of(node, member)->seems_set_back ||
+                                         !agrees(node, member, node->peers->clock.origin)))
+            return true;
+    }
+    return false;
+}
+
+bool lone_clock_beat(struct node *node) {
+    const struct lone_clock *own = &node->peers->clock;
+    review(node);
+    /* Among many members, those that agreed long ago may have changed as well. */
+    if (clock_skew_is_slow_to_spread(node) && hears_of_other_time(node))
+        clock_skew_ask(node);
+    if (!own->is_alone)
+        return false;
+    ask_witnesses(node);
+    return instant_reached(node->now, instant_after(own->since, node->config.gossip_interval));
+}
+
+const char *lone_clock_refusal(const struct node *node) {
+    return node->peers->clock.is_alone ? "this node's clock is far from those of the other members"
+                                       : NULL;
+}
+
+bool lone_clock_is_doubted(const struct node *node) {
+    const struct lone_clock *own = &node->peers->clock;
+    return own->is_alone || (own->is_disputed && !node->takes_clients);
+}
+
+void lone_clock_explain(struct node *node, struct buffer *to) {
+    const struct lone_clock *own = &node->peers->clock;
+    if (!own->is_alone)
+        return;
+    int64_t other = clock_of(node, own->witnesses[0])->origin;
+    text_append(to, "serves no keys, because its clock is ");
+    clock_skew_append_span(to, distance(own->origin, other));
+    text_append(to, own->origin > other ? " ahead of those of " : " behind those of ");
+    buffer_append(to, node->members[own->witnesses[0]].name);
+    text_append(to, " and ");
+    buffer_append(to, node->members[own->witnesses[1]].name);
+}
