@@ -8,9 +8,9 @@ duration: 12s
 converge_within: 60s
 cluster:
   nodes: 3
-  keyspace: {n: 3, r: 2, w: 2}
+  keyspace: {n: 3, r: 2, w: 2, dw: 0}
   keyspaces:
-    - {name: single, prefix: "single:", n: 1, r: 1, w: 1, sloppy: false}
+    - {name: single, prefix: "single:", n: 1, r: 1, w: 1, sloppy: false, dw: 0}
   gossip_interval: 200ms
   handoff_interval: 500ms
   anti_entropy_interval: 2s

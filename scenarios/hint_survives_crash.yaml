@@ -10,7 +10,7 @@ converge_within: 10s
 cluster:
   partitions: 64
   nodes: 4
-  keyspace: {n: 3, r: 1, w: 2}
+  keyspace: {n: 3, r: 1, w: 2, dw: 0}
   gossip_interval: 200ms
   suspect_after: 600ms
   dead_after: 1s

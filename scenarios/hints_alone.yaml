@@ -9,7 +9,7 @@ converge_within: 60s
 cluster:
   partitions: 64
   nodes: 5
-  keyspace: {n: 3, r: 1, w: 1}
+  keyspace: {n: 3, r: 1, w: 1, dw: 0}
   gossip_interval: 200ms
   suspect_after: 600ms
   dead_after: 1s

@@ -8,7 +8,7 @@ converge_within: 60s
 cluster:
   nodes: 4
   partitions: 16
-  keyspace: {n: 3, r: 1, w: 1, sloppy: false}
+  keyspace: {n: 3, r: 1, w: 1, sloppy: false, dw: 0}
   gossip_interval: 200ms
   suspect_after: 600ms
   dead_after: 1s

@@ -7,7 +7,7 @@ duration: 16s
 converge_within: 60s
 cluster:
   nodes: 5
-  keyspace: {n: 3, r: 2, w: 2}
+  keyspace: {n: 3, r: 2, w: 2, dw: 0}
   partitions: 16
   request_timeout: 200ms
   gossip_interval: 100ms

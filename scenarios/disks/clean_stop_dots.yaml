@@ -8,7 +8,7 @@ converge_within: 60s
 cluster:
   partitions: 64
   nodes: 3
-  keyspace: {n: 3, r: 1, w: 2}
+  keyspace: {n: 3, r: 1, w: 2, dw: 0}
   gossip_interval: 200ms
   handoff_interval: 500ms
   anti_entropy_interval: 1s

@@ -6,7 +6,7 @@ duration: 14s
 converge_within: 60s
 cluster:
   nodes: 4
-  keyspace: {n: 3, r: 2, w: 2}
+  keyspace: {n: 3, r: 2, w: 2, dw: 0}
   gossip_interval: 200ms
   suspect_after: 600ms
   dead_after: 1s

@@ -7,7 +7,7 @@ converge_within: 60s
 cluster:
   partitions: 64
   nodes: 4
-  keyspace: {n: 3, r: 1, w: 2}
+  keyspace: {n: 3, r: 1, w: 2, dw: 0}
   gossip_interval: 200ms
   handoff_interval: 0
   anti_entropy_interval: 500ms

@@ -8,7 +8,7 @@ duration: 16s
 converge_within: 60s
 cluster:
   nodes: 3
-  keyspace: {n: 1, r: 1, w: 1}
+  keyspace: {n: 1, r: 1, w: 1, dw: 0}
   restart_after_halt: 200ms
   store: {sync: always, memtable: 16KiB, block: 1KiB, table: 16KiB, log_segment: 8KiB}
 clients:

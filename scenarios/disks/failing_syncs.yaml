@@ -7,7 +7,7 @@ duration: 14s
 converge_within: 60s
 cluster:
   nodes: 3
-  keyspace: {n: 1, r: 1, w: 1}
+  keyspace: {n: 1, r: 1, w: 1, dw: 0}
   store: {sync: always, memtable: 4KiB, block: 1KiB, table: 16KiB, log_segment: 8KiB}
 clients:
   - {name: client, count: 4, node: any, rate: 80, start: 1s, keys: 30, context: last, mix: {read: 1, put: 4, delete: 1}}

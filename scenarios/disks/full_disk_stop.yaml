@@ -9,7 +9,7 @@ duration: 10s
 converge_within: 60s
 cluster:
   nodes: 3
-  keyspace: {n: 3, r: 1, w: 1}
+  keyspace: {n: 3, r: 1, w: 1, dw: 0}
   hedge_after: 10ms
   request_timeout: {one_of: [100ms, 500ms]}
   gossip_interval: 200ms

@@ -9,7 +9,7 @@ converge_within: 60s
 cluster:
   partitions: 64
   nodes: 3
-  keyspace: {n: 1, r: 1, w: 1}
+  keyspace: {n: 1, r: 1, w: 1, dw: 0}
   store: {log_allocate: false, sync: interval, sync_interval: 100ms}
 disk:
   write_latency: {kind: uniform, low: 1ms, high: 40ms}

@@ -8,7 +8,7 @@ duration: 12s
 converge_within: 60s
 cluster:
   nodes: 3
-  keyspace: {n: 1, r: 1, w: 1}
+  keyspace: {n: 1, r: 1, w: 1, dw: 0}
   store: {sync: interval, sync_interval: 200ms}
 clients:
   - {name: client, count: 6, node: any, rate: 150, start: 1s, stop: 3500ms, keys: 120, context: last, mix: {read: 1, put: 4, delete: 1}}

@@ -8,7 +8,7 @@ converge_within: 60s
 cluster:
   partitions: 64
   nodes: 5
-  keyspace: {n: 3, r: 2, w: 2}
+  keyspace: {n: 3, r: 2, w: 2, dw: 0}
 clients:
   - {name: before, count: 5, rate: 200, start: 100ms, stop: 2900ms, mix: {set: 1}}
   - {name: early, count: 10, rate: 200, start: 3300ms, nodes: "pick:1", mix: {get: 1, set: 2, read: 1, put: 1}}

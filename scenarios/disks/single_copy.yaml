@@ -9,7 +9,7 @@ converge_within: 60s
 cluster:
   partitions: 64
   nodes: 3
-  keyspace: {n: 1, r: 1, w: 1}
+  keyspace: {n: 1, r: 1, w: 1, dw: 0}
   store: {sync: always, memtable: 4KiB, block: 1KiB, table: 8KiB, log_segment: 4KiB}
 disk:
   write_latency: {kind: uniform, low: 100us, high: 6ms}

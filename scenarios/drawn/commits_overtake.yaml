@@ -6,7 +6,7 @@ duration: 6s
 cluster:
   nodes: {between: 4..6}
   founders: {between: 3..nodes}
-  keyspace: {<<: {one_of: [{n: 3, r: 2, w: 2}, {n: 2, r: 1, w: 2}, {n: 2, r: 2, w: 1}, {n: 1}, {n: 3, r: 3, w: 1}, {n: 3, r: 1, w: 3}]}, sloppy: {one_of: [~, false]}, strict: {one_of: [true, false]}}
+  keyspace: {dw: {one_of: [~, 0]}, <<: {one_of: [{n: 3, r: 2, w: 2}, {n: 2, r: 1, w: 2}, {n: 2, r: 2, w: 1}, {n: 1}, {n: 3, r: 3, w: 1}, {n: 3, r: 1, w: 3}]}, sloppy: {one_of: [~, false]}, strict: {one_of: [true, false]}}
   keyspaces: [{name: o, prefix: k1, n: {between: 1..3}, sloppy: false}]
   partitions: {one_of: [1, 2, 8]}
   request_timeout: {between: 150ms..250ms}

@@ -11,6 +11,7 @@ cluster:
     n: {one_of: [2, 3]}
     r: {between: 1..n}
     w: {one_of: [2, {between: 1..n}], weights: [2, 1]}
+    dw: {one_of: [~, 0]}
     sloppy: {one_of: [true, false], weights: [7, 1]}
   keyspaces:
     - {one_of: [~, {name: other, prefix: k1, n: {between: 1..3}, r: 1, w: 1}], weights: [5, 1]}

@@ -11,6 +11,7 @@ cluster:
     n: {between: 2..3}
     r: {between: 1..n}
     w: {between: 1..n}
+    dw: {one_of: [~, 0]}
     sloppy: {one_of: [true, false]}
   node_settings:
     - {one_of: [~, {nodes: all, old_program: true}], weights: [5, 1]}

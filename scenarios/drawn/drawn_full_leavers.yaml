@@ -7,7 +7,7 @@ converge_within: 120s
 cluster:
   nodes: 5
   founders: {between: 3..4}
-  keyspace: {n: {between: 2..3}, r: 2, w: {between: 2..n}}
+  keyspace: {dw: {one_of: [~, 0]}, n: {between: 2..3}, r: 2, w: {between: 2..n}}
   partitions: {one_of: [2, 8]}
   request_timeout: 200ms
   gossip_interval: {between: 50ms..100ms}

@@ -6,7 +6,7 @@ duration: {between: 14s..20s}
 converge_within: 20m
 cluster:
   nodes: {one_of: [3, 4], weights: [2, 1]}
-  keyspace: {n: 3, r: 2, w: 2, sloppy: {one_of: [true, false]}}
+  keyspace: {dw: {one_of: [~, 0]}, n: 3, r: 2, w: 2, sloppy: {one_of: [true, false]}}
   partitions: {one_of: [1, 2], weights: [3, 1]}
   request_timeout: {between: 500ms..1s}
   gossip_interval: 200ms

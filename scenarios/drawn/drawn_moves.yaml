@@ -19,6 +19,7 @@ cluster:
         - {n: 1}
       weights: [3, 1, 2, 1, 1, 1]
     sloppy: {one_of: [false, ~], weights: [3, 1]}
+    dw: {one_of: [~, 0]}
     strict: {one_of: [true, false]}
   partitions: {one_of: [1, 8, 64]}
   request_timeout: {between: 300ms..1s}

@@ -15,7 +15,7 @@ cluster:
         founders: {between: 5..6}
         node_settings: [*programs, {nodes: n1 n4, host: a}, {nodes: n2 n5, host: b}]
     weights: [3, 3, 1, 1]
-  keyspace: {n: 3, r: 2, w: 2, sloppy: {one_of: [true, false]}}
+  keyspace: {dw: {one_of: [~, 0]}, n: 3, r: 2, w: 2, sloppy: {one_of: [true, false]}}
   keyspaces:
     - {name: locks, prefix: "lock:", linearizable: true}
     - one_of:

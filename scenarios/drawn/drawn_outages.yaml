@@ -11,6 +11,7 @@ cluster:
     n: {one_of: [3, 2], weights: [3, 1]}
     r: {between: 1..n}
     w: {between: 1..2}
+    dw: {one_of: [~, 0]}
     sloppy: {one_of: [true, false], weights: [5, 1]}
   node_settings:
     - {one_of: [~, {nodes: random, clock: {offset: {between: -3s..3s}}}]}

@@ -15,6 +15,7 @@ cluster:
     <<:
       one_of: [{n: 3, r: 2, w: 2}, {n: 2, r: 1, w: 2}, {n: 2, r: 2, w: 1}]
       weights: [3, 1, 1]
+    dw: {one_of: [~, 0]}
     sloppy: {one_of: [false, true], weights: [2, 1]}
   partitions: {one_of: [2, 8, 16]}
   request_timeout: {between: 200ms..600ms}

@@ -7,7 +7,10 @@ duration: 6s
 cluster:
   nodes: {between: 4..5}
   founders: {between: 4..nodes}
-  keyspace: {<<: {one_of: [{n: 3, r: 2, w: 2}, {n: 2, r: 1, w: 2}, {n: 2, r: 2, w: 2}]}, sloppy: false}
+  keyspace:
+    <<: {one_of: [{n: 3, r: 2, w: 2}, {n: 2, r: 1, w: 2}, {n: 2, r: 2, w: 2}]}
+    dw: {one_of: [~, 0]}
+    sloppy: false
   partitions: 16
   request_timeout: 150ms
   gossip_interval: 80ms

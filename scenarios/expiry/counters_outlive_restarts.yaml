@@ -6,7 +6,7 @@ proves: a counter stays small over restarts, and folding loses no increment and 
 duration: 22s
 cluster:
   nodes: 3
-  keyspace: {n: 3, r: 1, w: 1}
+  keyspace: {n: 3, r: 1, w: 1, dw: 0}
   partitions: 2
   request_timeout: 200ms
   gossip_interval: 100ms

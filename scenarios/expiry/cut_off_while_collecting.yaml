@@ -8,7 +8,7 @@ converge_within: 60s
 cluster:
   nodes: 3
   partitions: 8
-  keyspace: {n: 3, r: 1, w: 3, sloppy: false}
+  keyspace: {n: 3, r: 1, w: 3, sloppy: false, dw: 0}
   request_timeout: 200ms
   gossip_interval: 100ms
   anti_entropy_interval: 300ms

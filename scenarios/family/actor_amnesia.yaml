@@ -6,7 +6,7 @@
 name: actor_amnesia
 proves: what a node writes after its disk has lost data is not taken for something old
 duration: 1100ms
-cluster: {nodes: 2}
+cluster: {nodes: 2, keyspace: {dw: 0}}
 clients:
   - {name: writer, count: 2, context: none}
 operations:

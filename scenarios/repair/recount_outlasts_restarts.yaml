@@ -9,6 +9,7 @@ cluster:
   partitions: 64
   anti_entropy_interval: 3s
   scrub_interval: 20s
+  keyspace: {dw: 0}
   store: {memtable: 64KiB, log_segment: 64KiB, cache: 32KiB, block: 256, sync_interval: 100ms}
 disk: {read_latency: {low: 40ms}}
 clients:
@@ -17,7 +18,7 @@ clients:
 faults:
   - at: 10s
     kind: keyspaces
-    cluster: {keyspaces: [{name: other, prefix: "other:", n: 2, r: 1, w: 2}]}
+    cluster: {keyspaces: [{name: other, prefix: "other:", n: 2, r: 1, w: 2, dw: 0}]}
   - {at: 13s, for: 100ms, kind: crash, how: power, nodes: n2}
   - {at: 17s, for: 100ms, kind: crash, how: power, nodes: n2}
   - {at: 21s, for: 100ms, kind: crash, how: power, nodes: n2}

@@ -6,7 +6,7 @@ duration: 5s
 cluster:
   nodes: 2
   partitions: 8
-  keyspace: {n: 1, r: 1, w: 1, sloppy: false}
+  keyspace: {n: 1, r: 1, w: 1, sloppy: false, dw: 0}
   gossip_interval: 50ms
   store: {sync: always}
 network: {link: {latency: {low: 1ms}}}

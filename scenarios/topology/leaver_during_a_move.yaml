@@ -5,7 +5,7 @@ proves: an owner that is removed while its partition moves is not passed over on
 duration: 6s
 cluster:
   nodes: 5
-  keyspace: {n: 2, r: {one_of: [1, 2]}, w: 2, sloppy: false}
+  keyspace: {n: 2, r: {one_of: [1, 2]}, w: 2, sloppy: false, dw: 0}
   partitions: 16
   request_timeout: 150ms
   gossip_interval: 80ms

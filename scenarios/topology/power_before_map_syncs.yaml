@@ -9,7 +9,7 @@ cluster:
   nodes: 5
   founders: 4
   partitions: 16
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
   gossip_interval: 200ms
   anti_entropy_interval: 1s
   store: {sync: always, log_segment: 64KiB}

@@ -5,7 +5,7 @@ proves: no later setting or orderly stop lets a commit give up the node with the
 duration: 6s
 cluster:
   nodes: 4
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
   partitions: 8
   request_timeout: 150ms
   gossip_interval: 80ms

@@ -5,7 +5,7 @@ proves: a crash with sync always blocks neither a backup nor the removal of a de
 duration: 17s
 cluster:
   nodes: {one_of: [3, 5]}
-  keyspace: {n: 3, r: 2, w: 2, sloppy: {one_of: [true, false]}}
+  keyspace: {n: 3, r: 2, w: 2, sloppy: {one_of: [true, false]}, dw: 0}
   partitions: 8
   request_timeout: 200ms
   gossip_interval: 80ms

@@ -60,7 +60,7 @@ class Answers(SimulatorTest):
         self.assertRegex(self.answer("--vary", links), "^The read p(50|99) goes from")
 
     def test_the_answer_names_lost_writes_and_the_limits_of_a_ramp(self) -> None:
-        self.write(SHOP + "disk: {unsynced: lost}\n"
+        self.write(SHOP + "cluster: {keyspace: {dw: 0}}\ndisk: {unsynced: lost}\n"
                    "faults: [{at: 1500ms, kind: crash, nodes: all}]\n")
         lost = sum(self.result("faults[0].how=power", "expect.sample_every=0", seed=seed)
                    ["figures"]["writes_lost"] for seed in (1, 2, 3))

@@ -49,13 +49,13 @@ write() {
     mkdir /var/lib/dunlin/disk{1,2}
     mount_disks
     for name in 1 2 3; do members+="{name: n$name, address: '10.0.0.$name:8000'},"; done
-    cluster="members: [$members], keyspaces: [{n: 3, r: 2, w: 2, dw: 2}], store: {$SMALL}"
+    cluster="members: [$members], keyspaces: [{n: 3, r: 2, w: 2}], store: {$SMALL}"
     configure n1 10.0.0.1 disk1 "$cluster"
     configure n2 10.0.0.2 disk2 "$cluster"
     configure n3 10.0.0.3 disk1 "$cluster"
-    configure ext4 "${HOSTS[ext4]}" disk1 "store: {sync: always, $SMALL}"
-    configure xfs "${HOSTS[xfs]}" disk2 "store: {sync: always, $SMALL}"
-    configure control "${HOSTS[control]}" disk1 "store: {sync: never}"
+    configure ext4 "${HOSTS[ext4]}" disk1 "store: {$SMALL}"
+    configure xfs "${HOSTS[xfs]}" disk2 "keyspaces: [{dw: 0}], store: {sync: always, $SMALL}"
+    configure control "${HOSTS[control]}" disk1 "keyspaces: [{dw: 0}], store: {sync: never}"
     sync
     start_nodes
     for name in "${!HOSTS[@]}"; do write_for_ever "$name" & done

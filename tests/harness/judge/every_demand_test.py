@@ -35,7 +35,7 @@ split:
   clients: [&each {count: 3, rate: 90, keys: 1, node: any, mix: {get: 2, set: 1}}]
   faults: &split [{at: 200ms, for: 700ms, kind: partition, groups: [n1, rest]}]
 counter:
-  cluster: {keyspace: {n: 3, r: 1, w: 1}}
+  cluster: {keyspace: {n: 3, r: 1, w: 1, dw: 0}}
   clients: [{<<: *each, in_flight: 1, mix: {get: 1, incr: 1}}]
   faults: *split
 siblings:
@@ -88,7 +88,7 @@ rolled_back:
   faults: [{at: 200ms, for: 10ms, kind: disk_snapshot, nodes: all},
            {at: 400ms, for: 10ms, kind: disk_rollback, nodes: all}]
 power_cut:
-  cluster: {store: {sync: never}, keyspace: {sloppy: false}}
+  cluster: {store: {sync: never}, keyspace: {dw: 0, sloppy: false}}
   disk: {unsynced: lost}
   clients: [{rate: 60, keys: 20, distribution: sequential, mix: {set: 2, get: 1}}]
   faults: [{at: 400ms, for: 1ms, kind: crash, how: power, nodes: all}]

@@ -29,7 +29,7 @@ REGIONS = """name: regions
 duration: 8s
 cluster:
   node_settings: [{nodes: n1 n2, datacentre: us}, {nodes: n3, datacentre: eu}]
-  keyspace: {r: 1, w: 1}
+  keyspace: {r: 1, w: 1, dw: 0}
 network: {datacentres: [{from: us, to: eu, link: {latency: 80ms}}]}
 clients: [{name: us, datacentre: us, rate: 0.1, keys: 10000}, {name: eu, datacentre: eu, rate: 0.1}]
 faults: [{at: 4s, for: 2s, kind: partition, groups: ["region:us", "region:eu"]}]

@@ -54,7 +54,7 @@ const claims = {
 
   async "a cart, sessions and an order book each get a setting, with its cost"(page) {
     assert.deepEqual(await page.locator("#advice dd:first-of-type").allTextContents(),
-      ["N=3 R=2 W=2", "N=3 R=1 W=2", "N=3 R=2 W=2 DW=2, strict: true, sloppy: false"]);
+      ["N=3 R=2 W=2", "N=3 R=1 W=2", "N=3 R=2 W=2, strict: true"]);
     for (const card of await page.locator("#advice article").allTextContents())
       assert.match(card, /3 times the data on disk, [0-9.]+ k?B of traffic/);
   },

@@ -65,7 +65,7 @@ async function assertOpensSoon(page, file) {
 
 const LOSS = `name: loss
 duration: 4s
-cluster: {nodes: 3}
+cluster: {nodes: 3, keyspace: {dw: 0}}
 disk: {unsynced: lost}
 clients: [{name: c}]
 operations: [{at: 500ms, client: c1, set: k1}, {at: 2495ms, client: c1, set: k1}]
@@ -83,7 +83,7 @@ const claims = {
   },
 
   async "a write that a power cut has lost opens on the log that was not synced"(page) {
-    await replay(page, shipped("examples/power_cut").replace(", dw: 2}", "}"));
+    await replay(page, shipped("examples/power_cut").replace(" w: 2}", " w: 2, dw: 0}"));
     assert.equal(await tab(page), "storage");
     assert.match((await texts(page, ".lead"))[0], /#\d+.*not synced/);
   },
