@@ -6,7 +6,7 @@ duration: 8s
 cluster:
   nodes: 1
   partitions: 8
-  keyspace: {n: 1, r: 1, w: 1}
+  keyspace: {n: 1, r: 1, w: 1, dw: 0}
   gossip_interval: 100ms
   request_timeout: 200ms
   anti_entropy_interval: 10s

@@ -6,10 +6,11 @@ duration: 8s
 cluster:
   nodes: 3
   flow_control: true
-  keyspaces: [{prefix: all, w: 3, sloppy: false}]
+  keyspaces: [{prefix: all, w: 3, sloppy: false, dw: 0}]
   node_settings: [{nodes: n3, work_cost: {entry: 5ms}}]
   request_timeout: 400ms
   gossip_interval: 100ms
+  keyspace: {dw: 0}
   suspect_after: 400ms
 clients:
   - {name: most, count: 16, nodes: n1, rate: 60, start: 2s, keys: 5000, mix: {set: 1}}

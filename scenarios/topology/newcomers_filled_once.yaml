@@ -8,7 +8,7 @@ cluster:
   nodes: 6
   founders: 3
   partitions: 16
-  keyspace: {n: 3, r: 2, w: 2}
+  keyspace: {n: 3, r: 2, w: 2, dw: 0}
   gossip_interval: 100ms
   anti_entropy_interval: 2s
   auto_commit_after: 2s

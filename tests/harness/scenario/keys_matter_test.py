@@ -82,7 +82,6 @@ CHANGES = """
 - [node_settings.entry, cluster.node_settings.0, {cluster: {node_settings: [{nodes: n1, weight: 2}]}},
     {nodes: n2, datacentre: west, rack: a, host: n2, weight: 4, clock: {offset: 1s}, disk: {sync_latency: {low: 9ms}},
     step_cost: {low: 1ms}, only_coordinates: true, old_program: true}]
-- [node_settings.entry, cluster.node_settings.0, {cluster: {node_settings: [{nodes: n1, old_program: true}]}}, {old_version: 7}]
 - [keyspace, cluster.keyspace, {}, {n: 2, r: 1, w: 1, dw: 1, pr: 3, pw: 2, sloppy: false, strict: true}]
 - [keyspace, cluster.keyspace, {clients: [{keys: 2, rate: 90, context: none, mix: {get: 1, put: 1}}]}, {siblings: error}]
 - [keyspace, cluster.keyspace, {clients: [{mix: {set: 9, flush: 1}}]}, {survives_flush: true}]
@@ -206,9 +205,10 @@ ELSEWHERE = {
     "cluster": "redis_mode redirects databases "
                "config names log_level client_patience tcp_keepalive slowlog_after "
                "sentinel_names set_aside_for "
-               "scripts",
+               "scripts checks_strict",
     "keyspace": "name new_clusters_only",
     "limits": "value pipeline client_output peer_output memory slowlog script_steps set_aside",
+    "node_settings.entry": "old_version",
     "links.entry": "nodes",
     "operations.entry": "reply",
     "clients.entry": "name limit program time directory",

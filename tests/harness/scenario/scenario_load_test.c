@@ -22,6 +22,12 @@ static void an_unknown_key_is_named_with_its_line(void **state) {
         "file.yaml:6: faults[1].knid: ", "unknown key");
 }
 
+static void a_setting_that_contradicts_strict_is_named(void **state) {
+    (void)state;
+    scenario_text_assert_refused("name: a\ncluster: {keyspace: {strict: true, dw: 0}}\n",
+                                 "file.yaml:2: cluster.keyspace.dw: ", "a strict keyspace syncs");
+}
+
 static void a_wrong_type_is_named_with_its_line(void **state) {
     (void)state;
     scenario_text_assert_refused("name: a\ncluster:\n  nodes: three\n",
@@ -325,6 +331,7 @@ static void units_and_defaults_are_filled_in(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_unknown_key_is_named_with_its_line),
+        cmocka_unit_test(a_setting_that_contradicts_strict_is_named),
         cmocka_unit_test(a_wrong_type_is_named_with_its_line),
         cmocka_unit_test(requests_for_more_replicas_than_there_are_machines_are_refused),
         cmocka_unit_test(messages_with_latencies_of_their_own_are_read_by_kind),
