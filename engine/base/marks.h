@@ -245,8 +245,10 @@
     X(SHARES_FOLDED, "an update adds old shares of a counter to its base")                         \
     X(UPDATE_CHANGES_NOTHING, "an update leaves its key as it is")                                 \
     X(UPDATE_ACKNOWLEDGED, "the write of an update has its quorum")                                \
-    X(BALLOT_PROMISED, "a replica of a linearizable key promises a ballot")                        \
+    X(BALLOT_PROMISED, "a replica promises a ballot")                                              \
     X(BALLOT_OUTBID, "an owner hears of a greater ballot, and tries again")                        \
+    X(BALLOT_LEADS_CLOCK,                                                                          \
+      "an owner bids ahead of its clock, because plain writes pass its ballots")                   \
     X(BALLOT_DEFERRED, "a replica promises nothing, because another owner has its turn")           \
     X(BALLOT_AWAITS_CEILING, "a promise waits until its replica has synced a ceiling above it")    \
     X(BALLOT_WITHOUT_VOTE, "a replica does not vote, because it has lost values or promises")      \
@@ -256,8 +258,9 @@
     X(REMOVED_UNDER_PROMISE, "a replica removes a dead key that has an open promise")              \
     X(PROPOSAL_PREPARED, "a majority has promised, and the owner has stored nothing yet")          \
     X(PROPOSAL_STORED, "an owner has stored a proposal, and sent it to nobody yet")                \
+    X(PROPOSAL_AMENDS, "a script changes a counter in place, beside other increments")             \
     X(PROPOSAL_SHARED, "several commands share one round of consensus")                            \
-    X(PIPELINED_WRITES_MERGED, "pipelined writes of a linearizable key become one update")         \
+    X(PIPELINED_WRITES_MERGED, "pipelined writes of one key become one update")                    \
     X(PROPOSAL_REPLANNED, "a key gets other replicas while its proposal is sent out")              \
     X(PROPOSAL_CHOSEN, "a majority has accepted a proposal, and no client knows it yet")           \
     X(PROPOSAL_OUTBID, "a stored proposal meets greater promises, and its owner prepares again")   \
@@ -273,6 +276,9 @@
     X(CLIENT_REFUSED_FOR_CLOCK, "a node whose clock stands alone refuses a command")               \
     X(OWNER_DOUBTS_CLOCK, "an owner whose clock agrees with no other passes an update on")         \
     X(UPDATE_BACKDATED, "an update of a value is dated before the writes that it has not seen")    \
+    X(DELETE_HEARS_TOO_FEW, "a DEL goes on although too few replicas have told a timestamp")       \
+    X(DELETE_TAKEN_BACK, "a replica mints a DEL itself, because the key's owner has not")          \
+    X(DELETE_TAKES_BALLOT, "a DEL has met a later ballot, and ends with one of its own")           \
     X(WRITE_FORWARDED, "a node forwards a write to a replica")                                     \
     X(FORWARD_REPEATED, "a forwarded write has met a newer one")                                   \
     X(FORWARD_BELOW_FLOOR, "a forwarded write comes back, because it is too old")                  \

@@ -16,7 +16,7 @@ enum {
     COMMAND_BEFORE_AUTH = 8,   /* needs no password */
     COMMAND_SECRET = 16,       /* The command's arguments may hold a password. */
     COMMAND_NEVER_QUEUED = 32, /* runs at once between MULTI and EXEC too */
-    COMMAND_COLLECTION = 64,   /* needs a linearizable keyspace */
+    COMMAND_COLLECTION = 64,   /* needs ballots for its key */
     COMMAND_SCRIPT = 128,      /* needs the setting `scripts` */
     COMMAND_ONE_KEY = 256,     /* The command takes one key here, and several in Redis. */
 };

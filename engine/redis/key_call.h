@@ -26,8 +26,8 @@
     "`--linearizable` of `dunlin init` or `local-cluster` sets it for every key, and `dunlin "     \
     "cluster keyspace` in a running cluster, once that change has ended"
 #define CALL_NEEDS_CONSENSUS                                                                       \
-    "the key's keyspace lacks `linearizable: true`, which hashes, sets and sorted sets "           \
-    "need. " CALL_CONSENSUS_CURE
+    "hashes, sets and sorted sets need the cluster's version 14, or a linearizable keyspace: "     \
+    "run `dunlin cluster upgrade`"
 
 enum { CALL_STEPS_OF_DIGIT = 10 }; /* of a fraction, which can have thousands */
 enum { CALL_FIELDS_MOVED_PER_STEP = 16 };

@@ -35,7 +35,7 @@ static struct update_queue take(struct update_queue *queue) {
 }
 
 struct update_queue proposer_take_waiting(struct proposer *proposer) {
-    proposer->read_count = 0;
+    proposer->earlier_count = 0;
     return take(&proposer->waiting);
 }
 
@@ -58,6 +58,7 @@ static void join_round(struct proposer *proposer, uint32_t count) {
     for (uint32_t i = 0; i < count; i++)
         *LIST_ADD(&proposer->round) = waiting->items[i];
     waiting->count -= count;
+    proposer->earlier_count = 0;
     for (uint32_t i = 0; i < waiting->count; i++)
         waiting->items[i] = waiting->items[count + i];
 }
@@ -95,6 +96,7 @@ static void begin_attempt(struct proposer *proposer, uint32_t own, struct timest
     CHECK(quorum_count(own) == 1);
     move(proposer, PROPOSER_PREPARING_HERE);
     proposer->own = own;
+    proposer->earlier_count = proposer->waiting.count;
     proposer->ballot = ballot;
     proposer->greatest = (struct timestamp){0};
     proposer->votes = (struct ballot_round){.prepares = true, .awaited = own};
@@ -106,7 +108,7 @@ void proposer_end_attempt(struct proposer *proposer) {
     move(proposer, PROPOSER_IDLE);
     proposer->votes = (struct ballot_round){0};
     proposer->has_dissent = proposer->waits_briefly = false;
-    proposer->read_count = 0;
+    proposer->earlier_count = 0;
 }
 
 void proposer_prepare(struct proposer *proposer, uint32_t own, struct timestamp clock) {
@@ -173,6 +175,11 @@ void proposer_logged(struct proposer *proposer) {
     move(proposer, PROPOSER_ACCEPTING);
 }
 
+void proposer_skip_votes(struct proposer *proposer) {
+    move(proposer, PROPOSER_ACCEPTING);
+    proposer->attempts = 0;
+}
+
 static enum proposer_action after_votes(struct proposer *proposer, const struct quorum *quorum) {
     enum ballot_verdict verdict = ballot_round_judge(&proposer->votes, quorum);
     if (verdict == BALLOT_OPEN)
@@ -210,7 +217,6 @@ bool proposer_may_read(const struct proposer *proposer) {
 void proposer_begin_read(struct proposer *proposer, uint32_t own) {
     CHECK(proposer_may_read(proposer));
     begin_attempt(proposer, own, (struct timestamp){0});
-    proposer->read_count = proposer->waiting.count;
 }
 
 /* Once an acceptor has said no, one that is silent is not awaited for long. */
@@ -223,7 +229,7 @@ static enum proposer_action after_read(struct proposer *proposer, const struct q
 
 void proposer_answer_reads(struct proposer *proposer) {
     CHECK(proposer->stage == PROPOSER_PREPARING && proposer_is_reading(proposer));
-    join_round(proposer, proposer->read_count);
+    join_round(proposer, proposer->earlier_count);
     for (uint32_t i = 0; i < proposer->round.count; i++)
         CHECK(!proposer->round.items[i].has_changed);
     proposer->attempts = 0;
@@ -260,7 +266,7 @@ void proposer_check(const struct proposer *proposer, const struct quorum *quorum
     const struct ballot_round *votes = &proposer->votes;
     uint32_t asked = check_votes(votes);
     CHECK((asked & ~quorum_owners(quorum)) == 0);
-    CHECK(proposer->read_count <= proposer->waiting.count);
+    CHECK(proposer->earlier_count <= proposer->waiting.count);
     CHECK(proposer->round.count == 0 || proposer->proposed.value != 0);
     CHECK(!timestamp_is_later(proposer->proposed, proposer->ballot));
     CHECK(votes->prepares ==

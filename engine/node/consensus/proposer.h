@@ -80,7 +80,7 @@ struct proposer {
     uint8_t attempts; /* since the last success */
     bool has_dissent; /* an acceptor has told a quorum read that the key is not idle */
     bool waits_briefly;
-    uint32_t read_count; /* Number of reads that waited before the quorum read began. */
+    uint32_t earlier_count; /* Number of updates that waited before the attempt began. */
     struct update_queue waiting, round;
 };
 
@@ -132,6 +132,8 @@ bool proposer_is_superseded(const struct proposer *proposer, struct timestamp la
 void proposer_propose(struct proposer *proposer, uint32_t count);
 /* The value is in this node's log. The driver then asks the others to accept it. */
 void proposer_logged(struct proposer *proposer);
+/* In its place, if there is no value: nobody can vote for nothing, so the round is over. */
+void proposer_skip_votes(struct proposer *proposer);
 /* Moves the reads that waited before the quorum read into the round, to be answered. */
 void proposer_answer_reads(struct proposer *proposer);
 

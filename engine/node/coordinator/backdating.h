@@ -1,9 +1,10 @@
-/* backdating: a delete wins over a concurrent update of the value that it deletes.
+/* backdating: before cluster version 14, a delete wins over a concurrent update of its value.
  *
  * SET XX and APPEND store a new value, and the later timestamp wins. So that value is dated right
  * after the one that it replaces, which puts it before a delete that its owner has not seen yet.
  * Replicas refuse very old timestamps, so it is dated back by an eighth of request_timeout at most.
  * Only an update that has read all replicas is dated back, so it never loses to an earlier write.
+ * From version 14 on such an update takes a ballot, and client_delete.c has the rule.
  *
  *     backdating_note_clock(node);                     // whenever it is `due`
  *     update.past = backdating_limit(node, request);

@@ -52,7 +52,7 @@ static void check_request(const struct request *request, struct counted *counted
     CHECK(request->timer.position != 0 && request->timer.owner == request->number);
     counted->tails += request->phase == REQUEST_ANSWERED;
     counted->under_way += request->phase != REQUEST_ANSWERED;
-    counted->proposals += request->kind == REQUEST_PROPOSAL;
+    counted->proposals += request->phase == REQUEST_PROPOSING;
     counted->queued += request->phase == REQUEST_QUEUED || request->phase == REQUEST_PROPOSED;
     if (request_has_quorum(request))
         check_round(request);

@@ -13,6 +13,7 @@ static void take_minted(struct node *node, struct request *request,
     request->put.latest = timestamp_later(request->put.latest, mint->latest);
     request->write.newer = mint->is_overtaken ? mint->latest : (struct timestamp){0};
     request->write.existed |= mint->existed;
+    request->write.is_outbid |= mint->is_outbid;
     request->put.has_company = mint->has_company;
     put_expose(&request->put);
     write_round_begin(node, request, mint->sequence);
@@ -105,6 +106,8 @@ void coordinator_put_wake(struct node *node, struct request *request) {
 /* An owner that has heard only members without the key leaves the write to another owner. */
 static bool mints_here(struct node *node, const struct request *request) {
     const struct quorum *quorum = &request->round.quorum;
+    if (delete_other_owner(node, request) != 0)
+        return false;
     return request->from_peer || (quorum->self_is_reader && route_may_mint(node, quorum)) ||
            (quorum->self_is_owner && !coordinator_hand_finds_reader(node, request));
 }

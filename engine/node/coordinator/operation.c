@@ -4,7 +4,8 @@
 
 void operation_fail(struct node *node, const struct operation *operation,
                     enum operation_status status, const char *reason) {
-    struct operation_result result = {.status = status, .reason = reason};
+    struct operation_result result = {
+        .status = operation->ends_delete ? OPERATION_IN_DOUBT : status, .reason = reason};
     node->complete(node, operation->link, operation->tag, &result);
 }
 

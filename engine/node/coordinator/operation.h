@@ -75,6 +75,9 @@ struct operation {
     uint32_t databases;   /* of a scan or a flush: a bit for each that is wanted */
     bool yields;          /* of a listing: it begins in a later step */
     bool vouches;         /* of a backup: it lacks some members */
+    bool from_session; /* A client's command asks for exactly this, unlike for a flush's delete. */
+    bool ends_delete;  /* of an update: see client_delete.c. No failure leaves all as it was. */
+    bool has_deleted;  /* of that: the delete has met a live value */
     bool is_turned_away;  /* it has waited for admission in vain */
 };
 

@@ -1,4 +1,5 @@
-/* proposal: drives the proposer (proposer.h) of a linearizable key on the key's owner.
+/* proposal: drives the proposer (proposer.h) of a key on its owner. Every write of a
+ * linearizable key goes through it, and the conditional writes of any other key.
  *
  * A key has one proposal for as long as updates wait. It is a request of its own, so it outlives
  * any of them. An update that has not changed a proposed value may still go to another owner.
@@ -6,6 +7,7 @@
  *     proposal.c          events and timers; does what the proposer says
  *     proposal_votes.c    messages to the replicas, and their answers
  *     proposal_batch.c    runs the updates, stores the result, and answers them
+ *     proposal_ordinary.c what differs for a key that plain writes change too
  *
  * docs/internals/consensus.md explains the protocol.
  *

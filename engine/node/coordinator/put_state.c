@@ -6,7 +6,7 @@ void put_set_stage(struct put_state *put, enum write_stage stage) {
         [STAGE_TENTATIVE] = 1U << STAGE_EXPOSED | 1U << STAGE_UNORDERED,
         [STAGE_EXPOSED] = 1U << STAGE_FINAL,
         [STAGE_UNORDERED] = 1U << STAGE_ORDERED,
-        [STAGE_ORDERED] = 1U << STAGE_FINAL,
+        [STAGE_ORDERED] = 1U << STAGE_FINAL | 1U << STAGE_TENTATIVE,
     };
     CHECK((ALLOWED[put->stage] >> stage & 1) != 0);
     put->stage = stage;
@@ -43,7 +43,8 @@ static void answer_peer(struct node *node, const struct request *request) {
         .status = request->write.newer.value != 0 ? PEER_OVERTAKEN : PEER_OK,
         .at = timestamp_later(request->put.latest, request->write.newer),
         .flags = (request->write.existed ? (uint32_t)PEER_FLAG_EXISTED : 0) |
-                 (request->put.has_company ? (uint32_t)PEER_FLAG_MORE : 0),
+                 (request->put.has_company ? (uint32_t)PEER_FLAG_MORE : 0) |
+                 (request->write.is_outbid ? (uint32_t)PEER_FLAG_OUTBID : 0),
         .context = put_context(request, &context),
     };
     request_reply(node, request, &reply);
@@ -54,6 +55,8 @@ void put_complete(struct node *node, const struct request *request) {
         answer_peer(node, request);
         return;
     }
+    if (delete_goes_on(node, request))
+        return;
     struct version_vector context;
     vector_clear(&context);
     (void)put_context(request, &context);

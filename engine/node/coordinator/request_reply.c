@@ -43,6 +43,8 @@ void request_fail(struct node *node, struct request *request, enum operation_sta
                   const char *reason) {
     if (status == OPERATION_UNAVAILABLE && is_stopped_by_loss(node, request))
         reason = "data was lost on most replicas of this key: see `dunlin cluster status`";
+    if (request->kind == REQUEST_UPDATE && request->update.ends_delete)
+        status = OPERATION_IN_DOUBT;
     if (request->kind != REQUEST_PUT &&
         (request->kind != REQUEST_UPDATE || request->update.only_reads))
         node->figures.reads_failed++;

@@ -6,14 +6,13 @@
  * that timestamp plus one, on any owner. With 2 W > N those W replicas include one that has each
  * acknowledged write, so whatever the repeat meets is concurrent with it.
  *
- * Readers may see both copies, with another value in between. A strict write avoids that by asking
- * first (write_query.c), and is never repeated. */
+ * Readers may see both copies, with another value in between. A strict write and a client's DEL
+ * avoid that by asking first (write_query.c). */
 #include "engine/base/mark.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 
-/* A client whose connection is gone may have written again on another one, and been answered. This
- * write must not come after that. */
-static bool client_waits(const struct node *node, const struct request *request) {
+/* This write must not come after one that its client has sent since. */
+bool write_order_client_waits(const struct node *node, const struct request *request) {
     if (request->from_peer || standstill_concerns(node, request->began))
         return false;
     const struct node_link *link = link_find(node, request->link);
@@ -22,13 +21,13 @@ static bool client_waits(const struct node *node, const struct request *request)
 
 /* All copies of a strict write must have one timestamp. */
 bool write_order_may_restamp(const struct node *node, const struct request *request) {
-    return request->put.stage != STAGE_FINAL && client_waits(node, request);
+    return request->put.stage != STAGE_FINAL && write_order_client_waits(node, request);
 }
 
 /* Right after it, and not at this moment, so that the write passes as few others as it can. */
 bool write_order_pass(struct node *node, struct request *request, struct timestamp newer) {
     CHECK(request->put.stage != STAGE_FINAL);
-    if (!client_waits(node, request))
+    if (!write_order_client_waits(node, request))
         return false;
     request->put.at =
         logical_clock_follow(&node->clock, timestamp_later(newer, request->put.at), node->wall);
@@ -51,11 +50,12 @@ bool write_order_end_query(struct node *node, struct request *request) {
     return true;
 }
 
-/* Of a forwarded write, the node that forwarded it decides. */
+/* Of a forwarded write, the node that forwarded it decides. What is newer than an outbid DEL may be
+ * the next holder's lock. */
 bool write_order_needs_repeat(const struct request *request) {
     CHECK(put_is_exposed(&request->put));
     return request->write.newer.value != 0 && request->put.stage == STAGE_EXPOSED &&
-           !request->from_peer;
+           !request->from_peer && !(request->put.is_client_delete && request->write.is_outbid);
 }
 
 bool write_order_repeat(struct node *node, struct request *request) {

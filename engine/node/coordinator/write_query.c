@@ -1,4 +1,4 @@
-/* The first round trip of a strict write: it asks a quorum for the key's greatest timestamp, and
+/* The first round trip of a strict write or a DEL: it asks a quorum for the key's greatest timestamp, and
  * takes a later one before any copy exists. Strict reads write back what they return, so together
  * they make each key a linearizable register for any number of writers.
  *
@@ -50,8 +50,15 @@ static bool waits_for_first_sync(struct node *node, struct request *request) {
     return true;
 }
 
+/* A DEL does not fail where a SET would succeed, so it needs no quorum here. */
+static bool is_sloppy(const struct request *request) {
+    return request->put.is_client_delete && !quorum_queries_first(&request->round.quorum);
+}
+
 bool write_query_judge(struct node *node, struct request *request) {
     CHECK(request->phase == REQUEST_QUERYING && request->put.stage == STAGE_UNORDERED);
+    if (is_sloppy(request))
+        return delete_end_query(node, request);
     if (quorum_round_query_is_met(&request->round)) {
         MARK(node, QUERY_ANSWERED, .key = buffer_bytes(&request->key), .number = request->number,
              .other = request->round.quorum.wished.w);
@@ -93,7 +100,8 @@ static bool ask_self(struct node *node, struct request *request) {
     struct replica_answer answer = replica_read(node, &read);
     return answer.origin.kind == ORIGIN_REQUEST &&
            write_query_take(node, request, node->self, answer.status, answer.known) &&
-           quorum_round_query_is_met(&request->round);
+           (is_sloppy(request) ? delete_has_heard_enough(node, request)
+                               : quorum_round_query_is_met(&request->round));
 }
 
 void write_query_ask(struct node *node, struct request *request) {

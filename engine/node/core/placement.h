@@ -22,6 +22,11 @@ struct keyspace {
     uint8_t key_class; /* key_class.h */
 };
 
+/* Before or after the change under way, if there is one. */
+static inline bool keyspace_is_ever_linearizable(const struct keyspace *keyspace) {
+    return keyspace->before.linearizable || keyspace->after.linearizable;
+}
+
 /* Whether `linearizable` has its new value, and the move has yet to end (changeover.h). */
 static inline bool keyspace_is_in_changeover(const struct keyspace *keyspace) {
     return keyspace->config.linearizable != keyspace->before.linearizable;

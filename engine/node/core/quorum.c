@@ -1,7 +1,9 @@
 #include "engine/node/core/quorum.h"
 
-const struct wished_quorums QUORUMS_OF_KEYSPACE = {QUORUM_DEFAULT, QUORUM_DEFAULT, QUORUM_DEFAULT,
-                                                   QUORUM_DEFAULT, QUORUM_DEFAULT, false};
+const struct wished_quorums QUORUMS_OF_KEYSPACE = {
+    QUORUM_DEFAULT, QUORUM_DEFAULT, QUORUM_DEFAULT, QUORUM_DEFAULT, QUORUM_DEFAULT, false, false};
+const struct wished_quorums QUORUMS_OF_BALLOT = {
+    QUORUM_DEFAULT, QUORUM_DEFAULT, QUORUM_DEFAULT, QUORUM_DEFAULT, QUORUM_DEFAULT, true, true};
 
 /* --- numbers ---------------------------------------------------------------------------------- */
 
@@ -129,16 +131,37 @@ static void choose_for_read(enum quorum_place where, struct quorum *plan) {
         plan->r = sum_of(centres->r, centres->count);
 }
 
-static void choose_for_write(const struct placement *place, enum quorum_place before,
-                             enum quorum_place after, struct quorum *plan) {
+static uint8_t write_quorum_there(const struct quorum *plan, enum quorum_place before, uint32_t was,
+                                  enum quorum_place after, uint32_t will, uint8_t centre) {
+    return greater_quorum(count_there(plan, UINT32_MAX, centre),
+                          most_there(plan, before, was, centre), count_there(plan, was, centre),
+                          most_there(plan, after, will, centre), count_there(plan, will, centre));
+}
+
+/* A ballot has one owner for all data centres, so nothing is local to it. */
+static enum quorum_place place_of_write(const struct quorum *plan,
+                                        const struct keyspace_config *config) {
+    bool is_local = config->w_place == QUORUM_LOCAL;
+    return is_local && plan->wished.takes_ballot ? QUORUM_ANYWHERE : config->w_place;
+}
+
+static void choose_for_write(const struct placement *place, struct quorum *plan) {
     struct centre_quorums *centres = &plan->centres;
+    enum quorum_place before = place_of_write(plan, &place->keyspace->before);
+    enum quorum_place after = place_of_write(plan, &place->keyspace->after);
     for (uint8_t i = 0; i < centres->count; i++)
-        centres->w[i] = greater_quorum(
-            count_there(plan, UINT32_MAX, i), most_there(plan, before, place->was, i),
-            count_there(plan, place->was, i), most_there(plan, after, place->will, i),
-            count_there(plan, place->will, i));
+        centres->w[i] = write_quorum_there(plan, before, place->was, after, place->will, i);
     uint8_t sum = sum_of(centres->w, centres->count);
     plan->w = plan->w > sum ? plan->w : sum;
+}
+
+void quorum_add_centre(struct quorum *quorum, uint8_t centre) {
+    bool moves = quorum->sides[0].owners != 0;
+    uint32_t was = moves ? quorum->sides[0].owners : quorum_owners(quorum);
+    uint32_t will = moves ? quorum->sides[1].owners : was;
+    quorum->centres.r[centre] = most_there(quorum, QUORUM_EACH, quorum->readers, centre);
+    quorum->centres.w[centre] =
+        write_quorum_there(quorum, QUORUM_EACH, was, QUORUM_EACH, will, centre);
 }
 
 /* --- all of it -------------------------------------------------------------------------------- */
@@ -147,7 +170,7 @@ static void choose_for_write(const struct placement *place, enum quorum_place be
 static uint8_t number_of(const struct quorum *plan, const struct keyspace_config *config,
                          uint8_t replicas) {
     if (config->w_place != QUORUM_ANYWHERE)
-        return 0;
+        return plan->wished.takes_ballot ? most_of(replicas) : 0;
     return plan->wished.needs_majority && config->w < most_of(replicas) ? most_of(replicas)
                                                                         : config->w;
 }
@@ -176,7 +199,7 @@ static void read_from_majority(const struct keyspace_config *config, uint8_t rea
                                struct quorum *plan) {
     struct centre_quorums *centres = &plan->centres;
     uint8_t most = most_of(readers);
-    if (centres->count > 0 && config->w_place == QUORUM_LOCAL)
+    if (centres->count > 0 && place_of_write(plan, config) == QUORUM_LOCAL)
         most = centres->r[centres->own] =
             most_there(plan, QUORUM_LOCAL, plan->readers, centres->own);
     else
@@ -238,10 +261,10 @@ bool quorum_plan(struct quorum *quorum, const struct quorum_site *site,
     choose_sides(site, &sorted, left_out, quorum);
     if (keyspace->before.centres.count > 0 || keyspace->after.centres.count > 0) {
         number_centres(site, quorum);
-        if (wished->r == QUORUM_DEFAULT)
+        if (wished->r == QUORUM_DEFAULT && !wished->takes_ballot)
             choose_for_read(keyspace->config.r_place, quorum);
         if (wished->w == QUORUM_DEFAULT)
-            choose_for_write(&sorted, keyspace->before.w_place, keyspace->after.w_place, quorum);
+            choose_for_write(&sorted, quorum);
     }
     if (wished->dw == QUORUM_DEFAULT && (keyspace->before.dw_is_w || keyspace->after.dw_is_w))
         sync_all_counted(site, quorum);
@@ -308,6 +331,7 @@ uint32_t quorum_to_read(const struct quorum *quorum) {
 
 uint32_t quorum_to_forward(const struct quorum *quorum) {
     bool is_local = quorum->centres.count > 0 && quorum->wished.w == QUORUM_DEFAULT &&
+                    !quorum->wished.takes_ballot &&
                     (quorum->keyspace->before.w_place == QUORUM_LOCAL ||
                      quorum->keyspace->after.w_place == QUORUM_LOCAL);
     uint32_t places = 0;
@@ -323,8 +347,7 @@ bool quorum_lets_stand_in(const struct quorum *quorum, uint32_t owner, uint32_t 
 
 /* --- what the numbers promise ----------------------------------------------------------------- */
 
-/* Whether each read waits for a replica that has each write before it. */
-static bool reads_meet_writes(const struct quorum *quorum) {
+bool quorum_reads_meet_writes(const struct quorum *quorum) {
     const struct centre_quorums *centres = &quorum->centres;
     const struct keyspace_config *config = &quorum->keyspace->config;
     if (quorum->r + quorum->w > quorum->n || quorum->witnesses != 0)
@@ -337,7 +360,7 @@ static bool reads_meet_writes(const struct quorum *quorum) {
 }
 
 bool quorum_repairs_first(const struct quorum *quorum) {
-    return quorum->keyspace->config.strict && reads_meet_writes(quorum);
+    return quorum->keyspace->config.strict && quorum_reads_meet_writes(quorum);
 }
 
 /* A client that asks for fewer copies than a majority wants its write taken without one. */

@@ -23,8 +23,8 @@
  * would stop writes. Only in single data centres it is such a number: so many that enough are among
  * both, whoever answers.
  *
- * An update that may replace a value needs most of the owners, whatever r and w are: most of the
- * local ones where w is `local`. So only one side of a partition can grant it.
+ * An update that may replace a value needs most of all owners, whatever r and w are, because it
+ * takes a ballot. Before cluster version 14 it takes none, and `local` is enough for it.
  *
  * This module knows no node, and nothing of who is up. quorum_round.h counts the answers. A set of
  * members is a bit for each place in the list.
@@ -48,8 +48,9 @@ enum {
 struct wished_quorums {
     uint8_t r, w, dw, pr, pw;
     bool needs_majority; /* of the owners, for reading and for writing; no fallback counts */
+    bool takes_ballot;   /* That majority is of all data centres together. */
 };
-extern const struct wished_quorums QUORUMS_OF_KEYSPACE;
+extern const struct wished_quorums QUORUMS_OF_KEYSPACE, QUORUMS_OF_BALLOT;
 
 /* Where a quorum is planned. */
 struct quorum_site {
@@ -96,6 +97,8 @@ MUST_USE bool quorum_plan(struct quorum *quorum, const struct quorum_site *site,
                           const struct placement *place, const struct wished_quorums *wished);
 /* Completes the plan for a keyspace in its changeover. */
 void quorum_add_witnesses(struct quorum *quorum, uint32_t given_up);
+/* Lets the plan also wait for most of the replicas in the data centre with this number. */
+void quorum_add_centre(struct quorum *quorum, uint8_t centre);
 /* For a write that is under way and no longer fits: it waits for all owners instead. */
 void quorum_shrink(struct quorum *quorum);
 void quorum_check(const struct quorum *quorum);
@@ -143,6 +146,12 @@ bool quorum_lets_stand_in(const struct quorum *quorum, uint32_t owner, uint32_t 
 
 /* --- what the numbers promise */
 
+/* Whether each read waits for a replica that has each write before it. */
+bool quorum_reads_meet_writes(const struct quorum *quorum);
+/* Whether an update goes through consensus. */
+static inline bool quorum_takes_ballot(const struct quorum *quorum) {
+    return quorum->keyspace->config.linearizable || quorum->wished.takes_ballot;
+}
 /* Whether a read repairs before it answers: in a strict keyspace, if reads meet writes. */
 bool quorum_repairs_first(const struct quorum *quorum);
 /* Whether a write first asks a quorum for the key's greatest timestamp. */

@@ -24,4 +24,10 @@ static inline bool cluster_allows(const struct node *node, uint32_t version) {
     return node_cluster_version(node) >= version;
 }
 
+/* Whether conditional writes of ordinary keys take a ballot. A node that does not know the version
+ * yet would rather fail among older members than grant a lock twice. */
+static inline bool cluster_has_ballots(const struct node *node) {
+    return node_cluster_version(node) == 0 || cluster_allows(node, PROTOCOL_DEFAULTS);
+}
+
 #endif

@@ -63,7 +63,7 @@ void dispatch_fail_all(struct node *node) {
         struct request *request = request_at(node, i);
         if (request == NULL)
             continue;
-        if (request->kind == REQUEST_PROPOSAL) {
+        if (request->phase == REQUEST_PROPOSING) {
             proposal_end(node, request);
             continue;
         }

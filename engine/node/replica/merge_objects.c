@@ -171,6 +171,7 @@ static bool may_outvote(const struct node *node, const struct merge *merge) {
     for (uint32_t i = 0; i < merge->received->sibling_count; i++)
         is_restated |= sibling_has_revision(&merge->received->siblings[i]);
     return is_restated && merge->write->target == 0 &&
+           keyspace_is_ever_linearizable(merge->place.keyspace) &&
            (trust_is_out_of_sync(&node->replica->trust, merge->place.partition) ||
             loss_has_hole(node, &merge->place, node->self));
 }

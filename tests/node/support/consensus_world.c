@@ -173,7 +173,7 @@ static void act(struct step *step) {
     if (action == PROPOSER_ANSWERS_READS) {
         demand(step->world, proposer->latest.ballot >= proposer->ballot_before_read,
                "a quorum read has missed a value that may yet be chosen");
-        (void)apply_waiting(step, proposer->state.read_count, proposer->latest.writes);
+        (void)apply_waiting(step, proposer->state.earlier_count, proposer->latest.writes);
         proposer_answer_reads(&proposer->state);
     }
     if (action == PROPOSER_ANSWERS_READS || action == PROPOSER_HAS_CHOSEN)

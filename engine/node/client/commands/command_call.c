@@ -9,12 +9,12 @@ bool key_goes_by_owner_clock(const struct session *session, struct bytes key) {
 
 static uint8_t allowed_to(const struct session *session, const struct call *call) {
     uint32_t rights = session->user->rights;
-    bool has_collections =
-        command_key_count(call) > 0 &&
-        node_weaker_keyspace_of(session->node, call->words[call->command->first_key])->linearizable;
+    bool has_key = command_key_count(call) > 0;
+    struct bytes key = has_key ? call->words[call->command->first_key] : (struct bytes){0};
     return (uint8_t)(((rights & RIGHT_READ) != 0 ? CALL_MAY_READ : 0) |
                      ((rights & RIGHT_WRITE) != 0 ? CALL_MAY_WRITE : 0) |
-                     (has_collections ? CALL_HAS_COLLECTIONS | CALL_BY_OWN_CLOCK : 0) |
+                     (has_key && session_has_ballots(session, key) ? CALL_HAS_COLLECTIONS : 0) |
+                     (has_key && key_goes_by_owner_clock(session, key) ? CALL_BY_OWN_CLOCK : 0) |
                      (session->protocol == RESP_3 ? CALL_IN_RESP3 : 0));
 }
 

@@ -114,8 +114,7 @@ static const char *why_not_here(const struct session *session, const struct call
         command_gather_is_whole(call))
         return " is not offered for several keys: " SEVERAL_KEYS;
     if ((flags & COMMAND_COLLECTION) != 0 &&
-        !node_weaker_keyspace_of(session->node, call->words[call->command->first_key])
-             ->linearizable)
+        !session_has_ballots(session, call->words[call->command->first_key]))
         return " is not offered: " CALL_NEEDS_CONSENSUS;
     return NULL;
 }

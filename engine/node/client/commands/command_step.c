@@ -20,9 +20,6 @@ bool key_plan_is_allowed(struct session *session, const struct key_plan *plan,
     /* Conditions are exact only once the keyspace has become linearizable on all nodes. */
     if (!plan->is_conditional || node_weaker_keyspace_of(session->node, plan->key)->linearizable)
         return true;
-    /* The manual recommends this prefix for locks, and older clusters have no keyspace for it. */
-    if (bytes_start_with(full_key_split(plan->key).name, bytes_of_text("cas:")))
-        node_tell_of_false_lock(session->node);
     return key_allows_best_effort(session, plan->key,
                                   plan->has_calls ? "a script, or a change of a part of a value,"
                                                   : "a conditional write",

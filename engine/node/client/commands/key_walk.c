@@ -131,11 +131,12 @@ static bool shows_type(const struct key_walk *walk, enum value_type type) {
     return (walk->hidden_types >> type & 1) == 0;
 }
 
-/* A page has no types, and only a linearizable keyspace makes anything but strings. */
+/* A page has no types, and only ballots make anything but strings. */
 static bool needs_type(const struct session *session, const struct key_walk *walk,
                        struct key_name key) {
     return walk->hidden_types != 0 &&
-           node_keyspace_at(session->node, key_scope_of(key))->linearizable;
+           (cluster_has_ballots(session->node) ||
+            node_keyspace_at(session->node, key_scope_of(key))->linearizable);
 }
 
 static bool is_shown(const struct session *session, const struct key_walk *walk,

@@ -269,7 +269,7 @@
     X("overload_refusals", "dunlin_overload_refusals_total", NODE(overload_refusals),              \
       "Requests refused because this node or a needed replica was overloaded.")                    \
     X("consensus_rounds", "dunlin_consensus_rounds_total", NODE(consensus_rounds),                 \
-      "Rounds of consensus that this node began as the owner of a linearizable key.")              \
+      "Rounds of consensus that this node began as the owner of a key.")                           \
     X("consensus_ballots_lost", "dunlin_consensus_ballots_lost_total",                             \
       NODE(consensus_ballots_lost),                                                                \
       "Those rounds that ended because a replica knew a greater ballot.")                          \
@@ -278,7 +278,7 @@
       "Updates that this node proposed, and that may or may not have been chosen.")                \
     X("consensus_writes_merged", "dunlin_consensus_writes_merged_total",                           \
       NODE(consensus_writes_merged),                                                               \
-      "Pipelined writes of a linearizable key that this node sent as part of one update.")         \
+      "Pipelined writes of one key that this node sent as part of one update.")                    \
     X("scripts_stopped", "dunlin_scripts_stopped_total", NODE(scripts_stopped),                    \
       "Scripts that a limit of work or memory stopped on this node.")                              \
     X("siblings_created", "dunlin_siblings_created_total", NODE(siblings_created),                 \

@@ -42,7 +42,6 @@ struct clients {
     uint64_t slot_hosts;       /* a filter of the hosts that have asked some node for the slots */
     struct deadline timer;     /* when to look for those who stand still */
     bool may_have_stuck;       /* a session has `may_be_stuck` */
-    struct instant false_lock_quiet_until;
     /* Until then, the node does not log again that a client speaks HTTP. */
     struct instant web_page_quiet_until;
     /* Until then, the node does not log again that clients are refused. */

@@ -19,10 +19,16 @@ struct operation session_operation(enum operation_kind kind, struct bytes key) {
     };
 }
 
+bool session_has_ballots(const struct session *session, struct bytes key) {
+    return cluster_has_ballots(session->node) ||
+           node_weaker_keyspace_of(session->node, key)->linearizable;
+}
+
 void session_submit(struct session *session, uint64_t sequence, uint32_t index,
                     struct operation *operation) {
     operation->link = session->link;
     operation->heard = session->heard;
+    operation->from_session = true;
     const struct reply_slot *slot = reply_queue_slot(&session->queue, sequence);
     operation->is_turned_away = slot->is_turned_away;
     operation->tag = sequence << SESSION_TAG_BITS | index;

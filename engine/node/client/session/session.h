@@ -273,6 +273,8 @@ void session_flush(struct session *session);
 void session_drop(struct session *session, enum close_reason reason);
 /* As the keyspace has it in everything. */
 struct operation session_operation(enum operation_kind kind, struct bytes key);
+/* Whether conditional writes of the key take a ballot, which hashes and sets need. */
+bool session_has_ballots(const struct session *session, struct bytes key);
 /* `index` counts the operations of one command. */
 void session_submit(struct session *session, uint64_t sequence, uint32_t index,
                     struct operation *operation);

@@ -136,18 +136,6 @@ void node_tell_of_web_page(struct node *node, struct bytes remote) {
                   remote);
 }
 
-void node_tell_of_false_lock(struct node *node) {
-    enum { TOLD_EVERY_SECONDS = 3600 };
-    struct instant *quiet_until = &node->clients->false_lock_quiet_until;
-    if (!instant_reached(node->now, *quiet_until))
-        return;
-    *quiet_until = instant_after(node->now, duration_of_seconds(TOLD_EVERY_SECONDS));
-    narrate(node, NOTE_WARNING,
-            "keys that begin with cas: are not linearizable in this cluster, so a client's "
-            "conditional write or script there is no lock. Run `dunlin cluster keyspace cas "
-            "prefix=cas: linearizable=true survives_flush=true`, and commit that");
-}
-
 void node_look_for_stuck_clients(struct node *node) {
     module_wake(node, MODULE_CLIENTS);
     node->clients->may_have_stuck = true;

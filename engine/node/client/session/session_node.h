@@ -65,8 +65,6 @@ struct lack {
 void node_log_lack(struct node *node, const struct lack *lack);
 /* A client at this address speaks HTTP: says so in the log, once a minute however many do. */
 void node_tell_of_web_page(struct node *node, struct bytes remote);
-/* A conditional write on a key that begins with "cas:", where that is not linearizable. */
-void node_tell_of_false_lock(struct node *node);
 /* A session has set `may_be_stuck`. */
 void node_look_for_stuck_clients(struct node *node);
 /* Sessions in order of their links: start with link.value = 0; null at the end. */

@@ -65,7 +65,7 @@ void write_chain_hold(struct session *session, uint64_t sequence,
  * several steps that has no calls of its own expects one state for all of them. */
 static uint32_t count_sharers(const struct session *session, const struct chain_link *link) {
     struct bytes key = link->held->operation.key;
-    if (!node_weaker_keyspace_of(session->node, key)->linearizable)
+    if (!session_has_ballots(session, key))
         return 1;
     bool has_calls = false, needs_one_state = false;
     size_t bytes = 0;

@@ -1,4 +1,5 @@
-/* write_chain: lets the pipelined writes of one linearizable key share a round of consensus.
+/* write_chain: lets the pipelined writes of one key share a round of consensus, if each would
+ * take one.
  *
  *     [INCR a] <-- [INCR a] <-- [SET a]        [INCR b] <-- [INCR b]
  *     under way    held back                   under way    held back

@@ -154,7 +154,7 @@ static uint64_t trip_to_majority(struct node *node, const struct quorum *plan) {
     return plan->n == 0 ? 0 : shortest;
 }
 
-/* A proposal makes the round trips of a linearizable update, here or at the key's owner, so
+/* A proposal makes the round trips of an update with a ballot, here or at the key's owner, so
  * take_off_distance() does not see them. Only a late update is worth the calculation. */
 static void take_off_consensus(struct node *node, struct request *request) {
     enum { CONSENSUS_TRIPS = 2 };
@@ -163,7 +163,8 @@ static void take_off_consensus(struct node *node, struct request *request) {
     uint64_t took = duration_between(own->at, node->now).nanoseconds;
     uint64_t least = window->least.nanoseconds;
     if (took <= max_u64(window->threshold.nanoseconds, least) || least == 0 ||
-        !keyspace_of(node, buffer_bytes(&request->key))->config.linearizable)
+        !(request->round.quorum.wished.takes_ballot ||
+          keyspace_of(node, buffer_bytes(&request->key))->config.linearizable))
         return;
     uint64_t trips = CONSENSUS_TRIPS * trip_to_majority(node, &request->round.quorum);
     struct instant unqueued = instant_after(request->began, (struct duration){trips});

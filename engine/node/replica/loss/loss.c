@@ -50,8 +50,7 @@ static struct keyspace_replicas view_keyspace(const struct node *node,
     struct placement place = placement_in(node, keyspace, partition);
     struct keyspace_replicas view = {.is_replica = place.self_is_owner,
                                      .is_only_copy = only_copy_is_here(node, &place),
-                                     .has_votes = keyspace->before.linearizable ||
-                                                  keyspace->after.linearizable};
+                                     .has_votes = keyspace_is_ever_linearizable(keyspace)};
     for (uint32_t side = 0; side < (node->moving.phase == MOVING_JOINT ? 2U : 1U); side++) {
         const struct keyspace_config *config = side == 0 ? &keyspace->before : &keyspace->after;
         uint32_t places = side == 0 ? place.was : place.will, replicas = 0;

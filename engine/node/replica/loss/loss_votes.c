@@ -20,7 +20,7 @@ void loss_doubt_log(struct node *node) {
     struct trust *trust = &node->replica->trust;
     bool has_votes = false;
     for (uint32_t i = 0; i < node->keyspace_count; i++)
-        has_votes |= node->keyspaces[i].config.linearizable;
+        has_votes |= voting_concerns(node, &node->keyspaces[i]);
     for (uint32_t i = 0; has_votes && i < trust->own.count; i++) {
         if (!trust_must_sync(trust, trust->own.items[i]))
             trust_require_sync(trust, trust->own.items[i], TRUST_BROKEN_LOG);

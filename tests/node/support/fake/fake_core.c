@@ -317,10 +317,6 @@ void node_look_for_stuck_clients(struct node *node) {
     (void)node;
 }
 
-void node_tell_of_false_lock(struct node *node) {
-    (void)node;
-}
-
 void node_tell_of_web_page(struct node *node, struct bytes remote) {
     (void)remote;
     node->web_pages++;

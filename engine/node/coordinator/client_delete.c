@@ -1,0 +1,118 @@
+/* A client's DEL of an ordinary key. It is a put, with hedges and fallbacks, and three additions:
+ *
+ *     1. It asks for the key's timestamp first, and so is dated once. A repeat could remove the
+ *        lock of the next holder.
+ *     2. The key's owner mints it, so only one of two DELs finds the value.
+ *     3. A replica may have promised a later ballot, whose SET XX or HSET has read the value, and
+ *        would bring it back. Then the DEL ends with a ballot of its own, which deletes the key
+ *        unless its value was born after the DEL (revision.h).
+ *
+ * A ballot that has not seen the tombstone was promised by a majority before that came, so one of
+ * the W replicas tells of it. */
+#include "engine/base/mark.h"
+#include "engine/node/coordinator/coordinator_internal.h"
+
+/* The placement's order is the same on every node. */
+uint32_t delete_other_owner(struct node *node, const struct request *request) {
+    if (!request->put.is_client_delete || request->put.has_tried_owner)
+        return 0;
+    const struct quorum *quorum = &request->round.quorum;
+    struct placement placement = placement_in(node, quorum->keyspace, quorum->partition);
+    uint32_t candidates = route_owners(node, quorum, request->began) & quorum->readers &
+                          quorum_to_forward(quorum) & ~quorum->left_out;
+    for (uint32_t i = 0; i < placement.n; i++) {
+        uint32_t member = placement.list[i], place = quorum_places_of(quorum, member) & candidates;
+        if (place != 0 && !slow_members_has(node, member) && !forward_watch_is_silent(node, member))
+            return is_self(node, member) ? 0 : place;
+    }
+    return 0;
+}
+
+/* --- asking first ----------------------------------------------------------------------------- */
+
+static bool meets_earlier_writes(const struct quorum_round *round) {
+    const struct quorum *quorum = &round->quorum;
+    uint32_t answered = quorum_round_slots(round, SLOT_ANSWERED) & ~quorum->left_out;
+    return quorum_can_reach_w(quorum, answered, NULL) ||
+           (quorum_reads_meet_writes(quorum) && quorum_can_read(quorum, answered, 0, NULL));
+}
+
+/* With a small W, only the owner is sure to know the last ballot. */
+bool delete_has_heard_enough(struct node *node, const struct request *request) {
+    const struct quorum_round *round = &request->round;
+    return meets_earlier_writes(round) &&
+           (quorum_round_slots(round, SLOT_ASKED) & delete_other_owner(node, request)) == 0;
+}
+
+/* A SET would turn to fallbacks now. Without any, the write needs the silent replicas too. */
+static bool has_waited_enough(struct node *node, const struct request *request) {
+    bool is_hedged = node->config.hedge_after.nanoseconds != 0 && request_is_hedged(request);
+    return instant_reached(node->now, request_halfway(request)) ||
+           (is_hedged &&
+            (meets_earlier_writes(&request->round) ||
+             route_fallbacks(node, &request->round.quorum, request->began, false) != 0));
+}
+
+/* A DEL that has heard too few may be older than an acknowledged SET. So it may be repeated like
+ * one, but not above a ballot. */
+bool delete_end_query(struct node *node, struct request *request) {
+    if (quorum_round_awaited(&request->round) > 0 && !delete_has_heard_enough(node, request) &&
+        !has_waited_enough(node, request)) {
+        request_hedge_halfway(node, request);
+        return false;
+    }
+    bool is_ordered = meets_earlier_writes(&request->round);
+    MARK_IF(node, !is_ordered, DELETE_HEARS_TOO_FEW);
+    if (!write_order_end_query(node, request))
+        return false;
+    if (!is_ordered)
+        put_set_stage(&request->put, STAGE_TENTATIVE);
+    return true;
+}
+
+/* --- the ballot ------------------------------------------------------------------------------- */
+
+/* A SET whose deadline has passed leaves a tombstone even on an absent key. That one also hides a
+ * change which is in doubt, and which the prepare has not found. */
+static void encode_steps(const struct node *node, struct timestamp at, struct buffer *steps) {
+    update_encode_time(node->wall, steps);
+    update_encode_step(
+        &(struct update_step){.verb = STEP_GUARD, .flags = STEP_BY_BIRTH, .revision = at}, steps);
+    update_encode_step(&(struct update_step){.verb = STEP_SET, .deadline = 1}, steps);
+}
+
+static bool reaches_majority(struct node *node, const struct request *request) {
+    struct placement place = request_placement(node, request);
+    struct quorum quorum;
+    return route_plan(node, &place, &QUORUMS_OF_BALLOT, &quorum) &&
+           route_write_obstacle(node, &quorum, request->began) == NULL;
+}
+
+/* Without a majority it stays a sloppy write, unless it is known to have lost. */
+bool delete_goes_on(struct node *node, const struct request *request) {
+    if (!request->put.is_client_delete || !request->write.is_outbid ||
+        (request->write.newer.value == 0 && !reaches_majority(node, request)))
+        return false;
+    MARK(node, DELETE_TAKES_BALLOT, .key = buffer_bytes(&request->key));
+    struct buffer steps = {0};
+    encode_steps(node, request->put.at, &steps);
+    struct operation update = request_operation(request);
+    update.kind = OPERATION_UPDATE;
+    update.value = buffer_bytes(&steps);
+    update.r = update.w = update.dw = update.pr = update.pw = QUORUM_DEFAULT;
+    update.ends_delete = true;
+    update.has_deleted = request->write.existed;
+    if (write_order_client_waits(node, request))
+        coordinator_update_within(
+            node, &update, duration_of_milliseconds(request_milliseconds_left(node, request)));
+    else
+        operation_fail(node, &update, OPERATION_IN_DOUBT, WRITE_ORDER_TOO_LATE);
+    buffer_deinit(&steps);
+    return true;
+}
+
+bool delete_has_met_value(const struct request *update, const struct key_state *before) {
+    struct update_run run = {.state = *before};
+    update_run_all(&run, buffer_bytes(&update->value));
+    return update->update.has_deleted || (before->exists && update_run_has_changed(&run));
+}
