@@ -41,7 +41,7 @@ label_tests(push
     "harness/(console|every_demand|explore_command|faults_happen|large_cluster)_test"
     "harness/(many_restarts|programs|real_cluster_file|shrink|sim_commands)_test"
     harness/program_tracer_test harness/program_suite_test harness/suite_reading_test
-    "node/(crowd|interleavings|loss_histories|node_chaos|quorum)_test"
+    "node/(crowd|interleavings|loss_histories|node_chaos|ordinary_keys|quorum)_test"
     "server/(backup_members_down|backup_missing_data|blocking_faults|blocking_memory)_test"
     server/mixed_sizes_test
     server/backup_costs_test "releases/migration(_crash)?_test"

@@ -16,7 +16,7 @@ static struct hashed_key key(size_t number) {
 }
 
 static void give(struct promises *promises, size_t number, uint64_t ballot, uint64_t turn_ends) {
-    promises_give(promises, key(number), &(struct promise){at(ballot), 1, {turn_ends}});
+    promises_give(promises, key(number), &(struct promise){at(ballot), 1, {turn_ends}, false});
 }
 
 static struct promises restarted(struct promises *before) {
@@ -77,7 +77,7 @@ static void long_keys_fill_the_table_sooner(void **state) {
     static uint8_t name[PROMISES_KEY_BYTES_MAX];
     struct promises promises = {.ceiling = {100}};
     promises_give(&promises, (struct hashed_key){bytes_of(name, sizeof name), 1},
-                  &(struct promise){at(10), 1, {5}});
+                  &(struct promise){at(10), 1, {5}, false});
     assert_false(promises_make_room(&promises, 100, (struct instant){4}));
     assert_true(promises_make_room(&promises, 100, (struct instant){5}));
     promises_deinit(&promises);
