@@ -85,7 +85,8 @@ static bool reaches_majority(struct node *node, const struct request *request) {
     struct placement place = request_placement(node, request);
     struct quorum quorum;
     return route_plan(node, &place, &QUORUMS_OF_BALLOT, &quorum) &&
-           route_write_obstacle(node, &quorum, request->began) == NULL;
+           route_write_obstacle(node, &quorum, request->began) == NULL &&
+           route_read_obstacle(node, &quorum, request->began) == NULL;
 }
 
 /* Without a majority it stays a sloppy write, unless it is known to have lost. */

@@ -1,7 +1,7 @@
-/* The first round trip of a strict write or a DEL: it asks a quorum for the key's greatest timestamp, and
- * takes a later one before any copy exists. Strict reads write back what they return, so together
- * they make each key a linearizable register for any number of writers.
- *
+/* The first round trip of a strict write or a DEL: it asks a quorum for the key's greatest
+ * timestamp, and takes a later one before any copy exists. Strict reads write back what they
+ * return, so together they make each key a linearizable register for any number of writers.
+*
  * The answer goes to the node that holds the client's session, and not to the owner that mints. So
  * all copies of a forwarded write have one timestamp. A node that reaches no quorum itself lets an
  * owner ask for it.

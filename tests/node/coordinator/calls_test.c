@@ -95,9 +95,7 @@ static void a_reply_that_needs_more_room_comes_whole_and_its_script_counts_once(
 static void what_is_not_offered_names_the_setting_or_the_reason(void **state) {
     (void)state;
     start(configure, "k");
-    assert_has(ASK("HSET", "k", "f", "v"),
-               "-UNSUPPORTED HSET is not offered: the key's keyspace lacks `linearizable: true`");
-    assert_has(ASK("EVAL", FORWARD, "1", "k", "SADD", "m"), "lacks `linearizable: true`");
+    assert_has(ASK("HSET", "strict:k", "f", "v"), "`atomicity: best_effort` allows it");
     assert_has(ASK("EVAL", "return 1", "2", "cas:a", "cas:b"),
                "EVAL is not offered for several keys");
     assert_has(ASK("MSETNX", "a", "1", "b", "2"), "MSETNX is not offered for several keys");
@@ -310,12 +308,12 @@ static void what_a_script_lacks_has_its_code_and_is_logged_also_when_caught(void
     struct buffer log = {0};
     start(configure, "k");
     small_cluster_log_to(cluster, &log);
-    assert_has(ASK("EVAL", FORWARD, "1", "k", "HSET", "f", "v"), "-UNSUPPORTED ");
+    assert_has(ASK("EVAL", FORWARD, "1", "k", "LPUSH", "v"), "-UNSUPPORTED ");
     assert_has(ASK("EVAL", FORWARD, "1", "k", "NONSENSE"), "-UNSUPPORTED ");
     assert_string_equal(ASK("EVAL", "redis.pcall('XADD', KEYS[1]) return 1", "1", "k"), ":1");
     small_cluster_log_to(cluster, NULL);
     buffer_put_u8(&log, 0);
-    assert_has((const char *)log.data, "HSET");
+    assert_has((const char *)log.data, "LPUSH");
     assert_has((const char *)log.data, "XADD");
     buffer_deinit(&log);
 }

@@ -190,6 +190,9 @@ static void a_grant_is_on_most_owners_whatever_w_is(void **state) {
     (void)state;
     struct small_cluster *cluster = create((struct keyspace_texts){.r = "1", .w = "1"});
     uint32_t first = at(cluster, 0);
+    /* The ceilings are on the disks now, so the next promises need no write. */
+    ASSERT_REPLY(cluster, first, "GETDEL k", "(nil)");
+    small_cluster_run(cluster, duration_of_milliseconds(10));
     small_cluster_hold_disk(cluster, at(cluster, 1), true);
     small_cluster_hold_disk(cluster, at(cluster, 2), true);
     ASSERT_REPLY(cluster, first, "SETNX k 1", "-INDOUBT *");
@@ -199,14 +202,17 @@ static void a_grant_is_on_most_owners_whatever_w_is(void **state) {
     small_cluster_destroy(cluster);
 }
 
-static void with_w_local_each_data_centre_goes_on_alone(void **state) {
+static void with_w_local_both_data_centres_count_and_one_grants(void **state) {
     (void)state;
     struct small_cluster *cluster =
         create((struct keyspace_texts){.n = "{east: 2, west: 3}", .r = "local", .w = "local"});
     split(cluster, 3, true);
     for (uint32_t node = 0; node < NODES; node++) {
         ASSERT_REPLY(cluster, node, "INCR k", ":*");
-        ASSERT_REPLY(cluster, node, "SETNX lock 1", node == 0 || node == 2 ? ":1" : ":0");
+        ASSERT_REPLY(cluster, node, "SETNX lock 1",
+                     node < 2    ? "-UNAVAILABLE *"
+                     : node == 2 ? ":1"
+                                 : ":0");
     }
     split(cluster, 3, false);
     ASSERT_REPLY(cluster, 0, "GET k", "5");
@@ -308,7 +314,7 @@ int main(void) {
         cmocka_unit_test(the_owner_reads_what_it_has_missed),
         cmocka_unit_test(both_sides_of_a_partition_count_and_one_grants),
         cmocka_unit_test(a_grant_is_on_most_owners_whatever_w_is),
-        cmocka_unit_test(with_w_local_each_data_centre_goes_on_alone),
+        cmocka_unit_test(with_w_local_both_data_centres_count_and_one_grants),
         cmocka_unit_test(an_update_whose_owner_is_lost_goes_to_no_other),
         cmocka_unit_test(an_owner_that_cannot_apply_it_is_passed_over),
         cmocka_unit_test(no_increment_fails_while_the_owners_restart_in_turn),

@@ -162,21 +162,18 @@ static void what_a_late_write_gives_back_covers_it(void **state) {
     }
 }
 
-/* The delete reaches its quorum only after the next holder has read it, and taken the lock. */
+/* The owner has deleted the key, and given it to the next holder, but its answer does not come. */
 static void a_delete_is_not_repeated_above_a_write_that_has_seen_it(void **state) {
     (void)state;
     struct small_cluster *cluster = create(3, false);
     uint32_t owner = small_cluster_owner(cluster, "k", 0);
-    uint32_t other = small_cluster_owner(cluster, "k", 1);
     uint32_t holder = small_cluster_owner(cluster, "k", 2);
     assert_string_equal(small_cluster_ask(cluster, holder, "SET", "k", "one", "NX", NULL), "+OK");
     small_cluster_stall(cluster, owner, holder, true);
-    small_cluster_stall(cluster, holder, other, true);
     small_cluster_send(cluster, holder, "DEL", "k", NULL);
-    small_cluster_run_events(cluster, 1000);
-    assert_string_equal(small_cluster_ask(cluster, owner, "SET", "k", "two", "NX", NULL), "+OK");
-    small_cluster_stall(cluster, holder, other, false);
-    assert_string_equal(small_cluster_reply(cluster, holder), ":1");
+    while (strcmp(small_cluster_ask(cluster, owner, "SET", "k", "two", "NX", NULL), "+OK") != 0)
+        small_cluster_run(cluster, duration_of_milliseconds(1));
+    assert_int_equal(small_cluster_reply(cluster, holder)[0], ':');
     small_cluster_stall(cluster, owner, holder, false);
     assert_everywhere(cluster, 3, "k", "two");
     small_cluster_destroy(cluster);

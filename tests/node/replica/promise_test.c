@@ -52,6 +52,14 @@ static bool compares_nothing(struct puppet *puppet, const struct peer_message *a
     return asked->kind != PEER_TREE_ROOTS;
 }
 
+/* The key's owner mints a DEL, and the puppet would store none. */
+static const char *key_of_n0(struct small_cluster *cluster) {
+    static char key[] = "a";
+    while (small_cluster_owner(cluster, key, 0) != 0)
+        key[0]++;
+    return key;
+}
+
 static void a_write_from_before_a_promise_is_not_taken(void **state) {
     (void)state;
     struct small_cluster_options options = {
@@ -61,9 +69,9 @@ static void a_write_from_before_a_promise_is_not_taken(void **state) {
     puppet_play(&puppet, cluster, 1);
     small_cluster_start(cluster, 0);
     small_cluster_run(cluster, duration_of_seconds(1));
-    assert_string_equal(small_cluster_ask(cluster, 0, "SET", "k", "v", NULL), "+OK");
+    assert_string_equal(small_cluster_ask(cluster, 0, "SET", key_of_n0(cluster), "v", NULL), "+OK");
     struct timestamp before = puppet.clock;
-    assert_string_equal(small_cluster_ask(cluster, 0, "DEL", "k", NULL), ":1");
+    assert_string_equal(small_cluster_ask(cluster, 0, "DEL", key_of_n0(cluster), NULL), ":1");
     struct link_id link = puppet_dial(&puppet, 0);
     for (uint32_t i = 1; i <= 10; i++) {
         beat(&puppet, link, 1000 + i, 0);
@@ -88,8 +96,8 @@ static void no_promise_counts_while_a_member_gossips_a_newer_map(void **state) {
     puppet_play(&puppet, cluster, 1);
     small_cluster_start(cluster, 0);
     small_cluster_run(cluster, duration_of_seconds(1));
-    assert_string_equal(small_cluster_ask(cluster, 0, "SET", "k", "v", NULL), "+OK");
-    assert_string_equal(small_cluster_ask(cluster, 0, "DEL", "k", NULL), ":1");
+    assert_string_equal(small_cluster_ask(cluster, 0, "SET", key_of_n0(cluster), "v", NULL), "+OK");
+    assert_string_equal(small_cluster_ask(cluster, 0, "DEL", key_of_n0(cluster), NULL), ":1");
     struct link_id link = puppet_dial(&puppet, 0);
     for (uint32_t i = 1; i <= 10; i++) {
         beat(&puppet, link, 1000 + i, 0);

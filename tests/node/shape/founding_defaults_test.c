@@ -53,9 +53,13 @@ static void assert_new_defaults(struct small_cluster *cluster, bool are_in_force
     for (uint32_t node = 0; node < NODES; node++) {
         const char *script = small_cluster_ask(cluster, node, "EVAL", "return 1", "0", NULL);
         assert_true(begins_with(script, are_in_force ? ":1" : "-UNSUPPORTED"));
-        const char *hash = small_cluster_ask(cluster, node, "HSET", "cas:k", "f", "v", NULL);
-        assert_true(begins_with(hash, are_in_force ? ":" : "-UNSUPPORTED"));
+        const char *watch = small_cluster_ask(cluster, node, "WATCH", "cas:k", NULL);
+        assert_true(begins_with(watch, are_in_force ? "+OK" : "-UNSUPPORTED"));
+        (void)small_cluster_ask(cluster, node, "UNWATCH", NULL);
         const struct node *member = small_cluster_node(cluster, node);
+        const char *hash = small_cluster_ask(cluster, node, "HSET", "hash", "f", "v", NULL);
+        assert_true(begins_with(
+            hash, node_cluster_version(member) >= PROTOCOL_DEFAULTS ? ":" : "-UNSUPPORTED"));
         assert_int_equal(node_keyspace_of(member, bytes_of_text("k"))->dw,
                          node_cluster_version(member) >= PROTOCOL_DEFAULTS ? 2 : 0);
     }
