@@ -5,7 +5,7 @@ proves: a strict keyspace loses no write and reads nothing stale when all nodes 
 duration: 6s
 cluster:
   nodes: 5
-  keyspace: {n: 3, r: 2, w: 2, dw: 2, sloppy: false, strict: true}
+  keyspace: {n: 3, strict: true}
 disk: {unsynced: lost}
 clients:
   - {count: 4, node: any, rate: 100, in_flight: 8, keys: 40, retries: 2, mix: {set: 3, remove: 1, get: 4}}

@@ -3,7 +3,7 @@
 # - note_moving_turn(node, key, &read->bid);
 # +
 # proof: engine/node/coordinator/proposal_batch.c
-# - && !is_restated(proposal->proposal, &object)
+# - && !is_restated(state, loaded->object)
 # +
 name: only_replica_leaves_during_a_write
 duration: 4400ms

@@ -3,7 +3,7 @@
 # - note_moving_turn(node, key, &read->bid);
 # +
 # proof: engine/node/coordinator/proposal_batch.c
-# - && !is_restated(proposal->proposal, &object)
+# - && !is_restated(state, loaded->object)
 # +
 name: owner_leaves_during_a_write
 seed_offset: 960102

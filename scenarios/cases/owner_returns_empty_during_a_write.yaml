@@ -4,7 +4,7 @@
 # - note_moving_turn(node, key, &read->bid);
 # +
 # proof: engine/node/coordinator/proposal_batch.c
-# - && !is_restated(proposal->proposal, &object)
+# - && !is_restated(state, loaded->object)
 # +
 # proof: engine/node/coordinator/proposal.c
 # - yielded + prng_between

@@ -37,7 +37,7 @@ listen_peers: 127.0.0.1:8000
 # A key has n replicas. A read waits for r of them, a write for w.
 keyspaces:
   - {name: default, prefix: "", n: 3, r: 2, w: 2}
-  # For locks and compare-and-set. Only a new cluster takes this entry.
+  # Linearizable keys, with WATCH. Only a new cluster takes this entry.
   - {name: cas, prefix: "cas:", n: 3, linearizable: true, atomicity: best_effort,
      survives_flush: true, new_clusters_only: true}
 

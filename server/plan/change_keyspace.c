@@ -338,9 +338,9 @@ void change_keyspace_warn(const struct map_contents *now, const struct map_conte
         }
         if (before->linearizable && !next->linearizable) {
             begin_warning(to, next);
-            text_append(to, " will not be linearizable: WATCH and the commands of hashes and "
-                            "sets will be refused, and locks and compare-and-set are safe no "
-                            "longer\n");
+            text_append(to, " will not be linearizable: WATCH will be refused, and a plain write "
+                            "may replace a concurrent one. Below cluster version 14, locks are "
+                            "safe no longer, and hashes and sets will be refused\n");
         }
     }
 }

@@ -14,7 +14,7 @@
 enum init_secret { INIT_ADMIN_PASSWORD, INIT_APP_PASSWORD, INIT_PEER_SECRET, INIT_SECRETS };
 /* An item of `keyspaces`, with a format for n. Its `atomicity` allows MULTI on two keys. */
 #define INIT_LINEARIZABLE                                                                          \
-    "  # For locks and compare-and-set: keys that begin with cas: are linearizable.\n"             \
+    "  # Keys that begin with cas: are linearizable, have WATCH, and outlast a flush.\n"           \
     "  - {name: cas, prefix: \"cas:\", n: %u, linearizable: true, atomicity: best_effort,\n"       \
     "     survives_flush: true}\n"
 /* The default keyspace with `--linearizable`, likewise. */
@@ -25,8 +25,8 @@ enum init_secret { INIT_ADMIN_PASSWORD, INIT_APP_PASSWORD, INIT_PEER_SECRET, INI
     "# Libraries take the node for a single Redis server, and cluster clients work too.\n"         \
     "redis_mode: both\n"
 #define INIT_LINEARIZABLE_HELP                                                                     \
-    "makes every key linearizable, so that locks, hashes, sets and sorted sets work under any "    \
-    "name, as in Redis. Writes are slower, and need a majority of the key's replicas"
+    "makes every key linearizable, so that WATCH works, and every command on one key is exact, "   \
+    "as in Redis. Plain writes are slower, and need a majority of the key's replicas"
 
 enum { INIT_PASSWORD_BYTES = 16, INIT_PEER_PORT_DISTANCE = 1000, INIT_PLACE_SIZE = 256 };
 /* Also for fewer nodes: quorums shrink to the number of hosts, and grow with the cluster. */

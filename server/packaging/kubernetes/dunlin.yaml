@@ -89,7 +89,7 @@ spec:
               client_address: "dunlin-2.dunlin:7000"
           keyspaces:
             - {name: default, prefix: "", n: 3, r: 2, w: 2}
-            # For locks and compare-and-set. Only a new cluster takes this entry.
+            # Linearizable keys, with WATCH. Only a new cluster takes this entry.
             - {name: cas, prefix: "cas:", n: 3, linearizable: true, atomicity: best_effort,
                survives_flush: true, new_clusters_only: true}
     spec:

@@ -379,15 +379,18 @@ bool key_loader_put(struct key_loader *loader, struct bytes key, const struct by
     return end_write(loader, write);
 }
 
+bool key_loader_offers_collections(const struct cluster_map *map,
+                                   const struct keyspace_config *keyspace) {
+    return keyspace->linearizable || (cluster_map_protocol(map) >= PROTOCOL_DEFAULTS &&
+                                      keyspace_allows_best_effort(keyspace));
+}
+
 bool key_loader_takes_collection(struct key_loader *loader, struct bytes key, enum value_type type,
                                  uint64_t fields) {
     char detail[DETAIL_SIZE];
-    if (!keyspace_for(loader, key)->linearizable) {
+    if (!key_loader_offers_collections(loader->links->client.map, keyspace_for(loader, key))) {
         if (!loader->has_told_of_keyspaces)
-            (void)transfer_say(
-                "hashes, sets and sorted sets need a keyspace with `linearizable: true`: "
-                "`dunlin cluster keyspace` makes one for their prefix, and "
-                "`dunlin init --linearizable` for all keys of a new cluster");
+            (void)transfer_say("hashes, sets and sorted sets " KEY_LOADER_COLLECTIONS_NEED);
         loader->has_told_of_keyspaces = true;
         transfer_name_key(loader->progress, NAMED_OTHER_TYPE, key, value_type_name(type));
         return false;
@@ -425,7 +428,9 @@ bool key_loader_put_collection(struct key_loader *loader, struct bytes key,
     if (!key_loader_takes_collection(loader, key, collection->type, collection->count) ||
         !fits(loader, key, collection))
         return true;
-    bool asks_first = loader->keeps_existing && key.size <= loader->key_bytes_max;
+    /* Only a linearizable key can be watched, and its cluster may run no scripts. */
+    bool by_script = loader->keeps_existing && !keyspace_for(loader, key)->linearizable;
+    bool asks_first = loader->keeps_existing && !by_script && key.size <= loader->key_bytes_max;
     if (!prepare_to_ask(loader, asks_first))
         return false;
     struct buffer *text = &loader->filling.text;
@@ -434,9 +439,14 @@ bool key_loader_put_collection(struct key_loader *loader, struct bytes key,
                           .is_large = key.size > loader->key_bytes_max,
                           .asks_first = asks_first,
                           .is_watched = asks_first};
-    put_word(text, "MULTI");
-    write.commands = 2 + transfer_put_collection(text, key, collection, deadline);
-    put_word(text, "EXEC");
+    if (by_script) {
+        write.commands = 1;
+        transfer_put_new_collection(text, key, collection, deadline);
+    } else {
+        put_word(text, "MULTI");
+        write.commands = 2 + transfer_put_collection(text, key, collection, deadline);
+        put_word(text, "EXEC");
+    }
     /* Behind the commands, where it is not sent. */
     write.size = text->size - write.from;
     write.key_from = text->size;

@@ -40,6 +40,11 @@ MUST_USE bool key_loader_select(struct key_loader *loader, uint64_t database);
  * False after a message: the load cannot go on. */
 MUST_USE bool key_loader_put(struct key_loader *loader, struct bytes key,
                              const struct bytes *values, const uint64_t *deadlines, uint32_t count);
+#define KEY_LOADER_COLLECTIONS_NEED                                                                \
+    "need the cluster's version 14 (`dunlin cluster upgrade`), and in a strict keyspace "          \
+    "`atomicity: best_effort`"
+bool key_loader_offers_collections(const struct cluster_map *map,
+                                   const struct keyspace_config *keyspace);
 /* Names the key and returns false if its keyspace holds no hashes and sets, or allows fewer than
  * `fields` fields. */
 MUST_USE bool key_loader_takes_collection(struct key_loader *loader, struct bytes key,

@@ -8,21 +8,24 @@
 
 struct needs {
     const struct backup_options *options;
-    const struct map_contents *saved, *present;
+    const struct map_contents *saved;
+    const struct cluster_map *present;
     uint64_t databases, key_bytes, value_bytes;
-    uint64_t misplaced_collections; /* outside linearizable keyspaces */
+    uint64_t misplaced_collections; /* in keyspaces that do not offer them */
 };
 
-static bool will_be_linearizable(const struct needs *needs, struct key_scope key) {
+static bool will_offer_collections(const struct needs *needs, struct key_scope key) {
     uint32_t count;
-    const struct keyspace_config *keyspaces = map_target_keyspaces(needs->present, &count);
+    const struct keyspace_config *keyspaces =
+        map_target_keyspaces(cluster_map_contents(needs->present), &count);
     const struct keyspace_config *own = map_keyspace_at(keyspaces, count, key);
     const struct keyspace_config *saved =
         map_keyspace_at(needs->saved->keyspaces, needs->saved->keyspace_count, key);
     if (needs->options->keeps_keyspaces ||
         key_scope_rank(keyspace_scope(own)) > key_scope_rank(keyspace_scope(saved)))
-        return own->linearizable;
-    return saved->linearizable || (own->linearizable && !needs->options->weakens_keyspaces);
+        return key_loader_offers_collections(needs->present, own);
+    return key_loader_offers_collections(needs->present, saved) ||
+           (own->linearizable && !needs->options->weakens_keyspaces);
 }
 
 static void add_key(struct needs *needs, const struct backup_key *key) {
@@ -32,7 +35,7 @@ static void add_key(struct needs *needs, const struct backup_key *key) {
     for (uint32_t i = 0; i < key->value_count; i++)
         needs->value_bytes = max_u64(needs->value_bytes, key->values[i].size);
     needs->misplaced_collections +=
-        key->type != VALUE_STRING && !will_be_linearizable(needs, key_scope_of(parts));
+        key->type != VALUE_STRING && !will_offer_collections(needs, key_scope_of(parts));
 }
 
 static bool add_keys(struct needs *needs, struct backup_reader *reader) {
@@ -66,8 +69,7 @@ static bool are_met(const struct needs *needs, struct member_links *links) {
     fits &= all_allow(links, "key-bytes-max", "limits.key", needs->key_bytes);
     fits &= all_allow(links, "value-bytes-max", "limits.value", needs->value_bytes);
     if (needs->misplaced_collections > 0)
-        fits = transfer_say("%" PRIu64 " hashes, sets or sorted sets need a keyspace with "
-                            "`linearizable: true`",
+        fits = transfer_say("%" PRIu64 " hashes, sets or sorted sets " KEY_LOADER_COLLECTIONS_NEED,
                             needs->misplaced_collections);
     return fits || transfer_say("nothing was restored. --partial leaves out the keys that the "
                                 "cluster cannot take, and names them");
@@ -78,8 +80,7 @@ bool restore_needs_are_met(const struct backup_options *options, const struct ma
     struct member_links links;
     bool fits = member_links_open(&links, &options->common.access);
     if (fits) {
-        struct needs needs = {
-            .options = options, .saved = saved, .present = cluster_map_contents(links.client.map)};
+        struct needs needs = {.options = options, .saved = saved, .present = links.client.map};
         fits =
             add_keys(&needs, reader) && member_links_connect_all(&links) && are_met(&needs, &links);
     }

@@ -135,12 +135,13 @@ static void begin_command(struct buffer *to, const char *name, struct bytes key,
     resp_put_bulk(to, key);
 }
 
-uint32_t transfer_put_collection(struct buffer *to, struct bytes key,
-                                 const struct collection *collection, uint64_t deadline) {
-    static const char *const WRITES[VALUE_TYPES] = {NULL, "HSET", "SADD", "ZADD"};
-    begin_command(to, "DEL", key, 0);
-    begin_command(to, WRITES[collection->type], key,
-                  (uint64_t)collection->count * (collection_has_values(collection) ? 2 : 1));
+static const char *const WRITES[VALUE_TYPES] = {NULL, "HSET", "SADD", "ZADD"};
+
+static uint64_t count_words(const struct collection *collection) {
+    return (uint64_t)collection->count * (collection_has_values(collection) ? 2 : 1);
+}
+
+static void put_words(struct buffer *to, const struct collection *collection) {
     for (uint32_t i = 0; i < collection->count; i++) {
         if (collection->type == VALUE_ZSET)
             resp_put_bulk(to, collection->items[i].value);
@@ -148,6 +149,30 @@ uint32_t transfer_put_collection(struct buffer *to, struct bytes key,
         if (collection->type == VALUE_HASH)
             resp_put_bulk(to, collection->items[i].value);
     }
+}
+
+/* Lua's unpack() takes only some thousand words at once. */
+void transfer_put_new_collection(struct buffer *to, struct bytes key,
+                                 const struct collection *collection, uint64_t deadline) {
+    static const char SCRIPT[] =
+        "if redis.call('EXISTS', KEYS[1]) == 1 then return false end "
+        "for i = 3, #ARGV, 2048 do "
+        "redis.call(ARGV[1], KEYS[1], unpack(ARGV, i, math.min(i + 2047, #ARGV))) end "
+        "if ARGV[2] ~= '0' then redis.call('PEXPIREAT', KEYS[1], ARGV[2]) end "
+        "return 1";
+    begin_command(to, "EVAL", bytes_of_text(SCRIPT), 4 + count_words(collection));
+    resp_put_text(to, "1");
+    resp_put_bulk(to, key);
+    resp_put_text(to, WRITES[collection->type]);
+    resp_put_number_text(to, deadline);
+    put_words(to, collection);
+}
+
+uint32_t transfer_put_collection(struct buffer *to, struct bytes key,
+                                 const struct collection *collection, uint64_t deadline) {
+    begin_command(to, "DEL", key, 0);
+    begin_command(to, WRITES[collection->type], key, count_words(collection));
+    put_words(to, collection);
     if (deadline == 0)
         return 2;
     begin_command(to, "PEXPIREAT", key, 1);
@@ -156,7 +181,8 @@ uint32_t transfer_put_collection(struct buffer *to, struct bytes key,
 }
 
 bool retry_after(struct retry *retry, const char *error) {
-    static const char *const FINAL[] = {"FULL", "ERR", "NOAUTH", "WRONGPASS", "NOPERM", "REFUSED"};
+    static const char *const FINAL[] = {"FULL",   "ERR",     "NOAUTH",     "WRONGPASS",
+                                        "NOPERM", "REFUSED", "UNSUPPORTED"};
     for (size_t i = 0; i < sizeof FINAL / sizeof FINAL[0]; i++) {
         if (error_has_code(error, FINAL[i]))
             return false;

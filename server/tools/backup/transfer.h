@@ -64,6 +64,10 @@ void transfer_put_deadline(struct buffer *to, uint64_t deadline);
 uint32_t transfer_put_collection(struct buffer *to, struct bytes key,
                                  const struct collection *collection, uint64_t deadline);
 
+/* Appends one script that stores the collection unless the key exists. Then its reply is nil. */
+void transfer_put_new_collection(struct buffer *to, struct bytes key,
+                                 const struct collection *collection, uint64_t deadline);
+
 /* Paces the retries of a request that a cluster could not serve. The zero value has not failed. */
 struct retry {
     uint64_t since;

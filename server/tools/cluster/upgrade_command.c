@@ -227,17 +227,9 @@ static void print_obstacles(const struct upgrade *upgrade) {
 }
 
 /* What a new cluster has, and an upgrade does not add. */
-static void print_what_stays(const struct upgrade *upgrade) {
-    const struct map_contents *map = cluster_map_contents(upgrade->client.map);
-    struct keyspace_config locks = keyspace_config_of_locks();
-    const struct keyspace_config *present =
-        map_keyspace_at(map->keyspaces, map->keyspace_count, keyspace_scope(&locks));
+static void print_what_stays(void) {
     puts("An upgrade gives nobody a new right. If scripts are off and you want them, put\n"
          "`scripts: true` into every node's file, and restart the nodes one by one.");
-    if (!present->linearizable)
-        puts("Locks under `cas:` are not safe in this cluster. To make them so, run afterwards:\n"
-             "  dunlin cluster keyspace cas prefix=cas: linearizable=true atomicity=best_effort "
-             "survives_flush=true --now --wait");
 }
 
 static void print_text(const struct upgrade *upgrade) {
@@ -270,7 +262,7 @@ static void print_text(const struct upgrade *upgrade) {
     if (upgrade->went_by_files)
         puts("This is the first change of its map: afterwards members and keyspaces are changed "
              "with\n`dunlin cluster`, and no longer in the nodes' files.");
-    print_what_stays(upgrade);
+    print_what_stays();
 }
 
 static void print_json(const struct upgrade *upgrade) {

@@ -61,7 +61,7 @@ def freshness():
     lost = reading("{at: 2s, for: 2s, kind: crash, nodes: n3}, "
                    "{at: 3200ms, kind: crash, nodes: n1}, "
                    "{at: 3200ms, for: 1s, kind: crash, how: power, nodes: n2}", "12s")
-    return {"no": late["no"], "usually": late["yes"] + lost["no"], "yes": late["yes"] + lost["yes"]}
+    return {"no": late["no"], "yes": late["yes"] + lost["yes"]}
 
 
 def disk_loss():
@@ -83,7 +83,6 @@ def one_winner():
                " stop: 11s, think_time: 100ms}]\n"
                "reaches: [{figure: locks_granted, at_least: 4}]\n")
     return {"yes": [contest + expecting("locks_held_twice", "at_most: 0")],
-            "no": [contest + expecting("locks_held_twice", "at_least: 1")],
             "refused": [scripted("", "at: 2s, setnx: k0, reply: REFUSED")]}
 
 

@@ -86,7 +86,7 @@ static const char KEYSPACE_HELP[] =
     "  strict=true                   reads see every acknowledged write, whatever fails\n"
     "  sloppy=false                  no fallbacks for replicas that cannot be reached\n"
     "  siblings=error                GET refuses concurrent values, instead of choosing one\n"
-    "  linearizable=true             for locks, hashes, sets and sorted sets\n"
+    "  linearizable=true             for WATCH, and exact reads and counters\n"
     "  survives_flush=true           FLUSHDB and FLUSHALL leave its keys alone\n"
     "\n" OPTIONS_HERE COMMIT_CODES "\n"
     "examples:\n"

@@ -127,8 +127,11 @@ static void carry_out(struct node *node, const struct operation *operation,
     case OPERATION_UPDATE:
         if (happens)
             update(node, operation, object, &before);
-        result.before = key_state_decode(buffer_bytes(&before), &state) ? &state : NULL;
-        result.answers = buffer_bytes(&before);
+        if (!key_state_decode(buffer_bytes(&before), &state))
+            state = (struct key_state){0};
+        result.before = &state;
+        if (update_reply_has_answers(buffer_bytes(&before)))
+            result.answers = buffer_bytes(&before);
         break;
     case OPERATION_LIST:
         result.page = list(node);
