@@ -28,6 +28,18 @@ uint32_t delete_other_owner(struct node *node, const struct request *request) {
     return 0;
 }
 
+/* The owner is then only waiting for a disk, and it alone knows the count. */
+bool delete_has_come_back(struct node *node, const struct request *request) {
+    if (!request->put.is_client_delete || !request->round.quorum.self_is_reader)
+        return false;
+    struct replica_read read = {.key = buffer_bytes(&request->key),
+                                .timestamp_only = true,
+                                .origin = {.kind = ORIGIN_REQUEST, .number = request->number}};
+    struct replica_answer answer = replica_read(node, &read);
+    return answer.origin.kind == ORIGIN_REQUEST && answer.status == PEER_OK &&
+           !timestamp_is_later(request->put.at, answer.known);
+}
+
 /* --- asking first ----------------------------------------------------------------------------- */
 
 static bool meets_earlier_writes(const struct quorum_round *round) {
@@ -81,18 +93,11 @@ static void encode_steps(const struct node *node, struct timestamp at, struct bu
     update_encode_step(&(struct update_step){.verb = STEP_SET, .deadline = 1}, steps);
 }
 
-static bool reaches_majority(struct node *node, const struct request *request) {
-    struct placement place = request_placement(node, request);
-    struct quorum quorum;
-    return route_plan(node, &place, &QUORUMS_OF_BALLOT, &quorum) &&
-           route_write_obstacle(node, &quorum, request->began) == NULL &&
-           route_read_obstacle(node, &quorum, request->began) == NULL;
-}
-
-/* Without a majority it stays a sloppy write, unless it is known to have lost. */
+/* For two seconds after a restart, a replica's blanket outbids every DEL. Such a one stays a sloppy
+ * write if its ballot fails. */
 bool delete_goes_on(struct node *node, const struct request *request) {
-    if (!request->put.is_client_delete || !request->write.is_outbid ||
-        (request->write.newer.value == 0 && !reaches_majority(node, request)))
+    const struct write_state *write = &request->write;
+    if (!request->put.is_client_delete || write->outbid == 0)
         return false;
     MARK(node, DELETE_TAKES_BALLOT, .key = buffer_bytes(&request->key));
     struct buffer steps = {0};
@@ -101,8 +106,10 @@ bool delete_goes_on(struct node *node, const struct request *request) {
     update.kind = OPERATION_UPDATE;
     update.value = buffer_bytes(&steps);
     update.r = update.w = update.dw = update.pr = update.pw = QUORUM_DEFAULT;
-    update.ends_delete = true;
-    update.has_deleted = request->write.existed;
+    update.ending = (struct delete_ending){
+        .is_set = true,
+        .is_contested = (write->outbid & PEER_FLAG_CONTESTED) != 0 || write->newer.value != 0,
+        .has_deleted = write->existed};
     if (write_order_client_waits(node, request))
         coordinator_update_within(
             node, &update, duration_of_milliseconds(request_milliseconds_left(node, request)));
@@ -110,10 +117,4 @@ bool delete_goes_on(struct node *node, const struct request *request) {
         operation_fail(node, &update, OPERATION_IN_DOUBT, WRITE_ORDER_TOO_LATE);
     buffer_deinit(&steps);
     return true;
-}
-
-bool delete_has_met_value(const struct request *update, const struct key_state *before) {
-    struct update_run run = {.state = *before};
-    update_run_all(&run, buffer_bytes(&update->value));
-    return update->update.has_deleted || (before->exists && update_run_has_changed(&run));
 }

@@ -13,7 +13,7 @@ static void take_minted(struct node *node, struct request *request,
     request->put.latest = timestamp_later(request->put.latest, mint->latest);
     request->write.newer = mint->is_overtaken ? mint->latest : (struct timestamp){0};
     request->write.existed |= mint->existed;
-    request->write.is_outbid |= mint->is_outbid;
+    request->write.outbid |= mint->outbid;
     request->put.has_company = mint->has_company;
     put_expose(&request->put);
     write_round_begin(node, request, mint->sequence);

@@ -53,6 +53,13 @@ struct operation_asker {
     struct bytes user, client;
 };
 
+/* Of the update with which a DEL ends (client_delete.c). The zero value is of any other. */
+struct delete_ending {
+    bool is_set;
+    bool is_contested; /* The DEL is in doubt unless the update succeeds. */
+    bool has_deleted;  /* It has met a live value already. */
+};
+
 struct partition_set;
 
 struct operation {
@@ -76,9 +83,8 @@ struct operation {
     bool yields;          /* of a listing: it begins in a later step */
     bool vouches;         /* of a backup: it lacks some members */
     bool from_session; /* A client's command asks for exactly this, unlike for a flush's delete. */
-    bool ends_delete;  /* of an update: see client_delete.c. No failure leaves all as it was. */
-    bool has_deleted;  /* of that: the delete has met a live value */
-    bool is_turned_away;  /* it has waited for admission in vain */
+    struct delete_ending ending; /* of an update */
+    bool is_turned_away;         /* it has waited for admission in vain */
 };
 
 enum operation_status {
@@ -151,6 +157,9 @@ static inline struct operation operation_as_update(const struct operation *write
 
 /* --- for those that carry operations out */
 
+/* What the session is told of a failure. A DEL's tombstone stands, whatever becomes of its end. */
+struct operation_result operation_failure(struct delete_ending ending, enum operation_status status,
+                                          const char *reason);
 void operation_fail(struct node *node, const struct operation *operation,
                     enum operation_status status, const char *reason);
 /* The session submits the operation again when it has room for so many bytes. */

@@ -43,8 +43,7 @@ static void answer_peer(struct node *node, const struct request *request) {
         .status = request->write.newer.value != 0 ? PEER_OVERTAKEN : PEER_OK,
         .at = timestamp_later(request->put.latest, request->write.newer),
         .flags = (request->write.existed ? (uint32_t)PEER_FLAG_EXISTED : 0) |
-                 (request->put.has_company ? (uint32_t)PEER_FLAG_MORE : 0) |
-                 (request->write.is_outbid ? (uint32_t)PEER_FLAG_OUTBID : 0),
+                 (request->put.has_company ? (uint32_t)PEER_FLAG_MORE : 0) | request->write.outbid,
         .context = put_context(request, &context),
     };
     request_reply(node, request, &reply);
@@ -55,8 +54,6 @@ void put_complete(struct node *node, const struct request *request) {
         answer_peer(node, request);
         return;
     }
-    if (delete_goes_on(node, request))
-        return;
     struct version_vector context;
     vector_clear(&context);
     (void)put_context(request, &context);

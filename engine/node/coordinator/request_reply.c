@@ -43,14 +43,15 @@ void request_fail(struct node *node, struct request *request, enum operation_sta
                   const char *reason) {
     if (status == OPERATION_UNAVAILABLE && is_stopped_by_loss(node, request))
         reason = "data was lost on most replicas of this key: see `dunlin cluster status`";
-    if (request->kind == REQUEST_UPDATE && request->update.ends_delete)
-        status = OPERATION_IN_DOUBT;
+    struct delete_ending ending =
+        request->kind == REQUEST_UPDATE ? request->update.ending : (struct delete_ending){0};
+    struct operation_result result = operation_failure(ending, status, reason);
     if (request->kind != REQUEST_PUT &&
         (request->kind != REQUEST_UPDATE || request->update.only_reads))
         node->figures.reads_failed++;
-    else if (status == OPERATION_IN_DOUBT)
+    else if (result.status == OPERATION_IN_DOUBT)
         node->figures.writes_in_doubt++;
-    else
+    else if (result.status != OPERATION_OK)
         node->figures.writes_failed++;
     node->figures.consensus_updates_in_doubt += request->phase == REQUEST_PROPOSED;
     if (request->from_peer) {
@@ -60,7 +61,6 @@ void request_fail(struct node *node, struct request *request, enum operation_sta
         request_reply(node, request, &reply);
         return;
     }
-    struct operation_result result = {.status = status, .reason = reason};
     node->complete(node, request->link, request->tag, &result);
 }
 

@@ -55,7 +55,7 @@ bool write_order_end_query(struct node *node, struct request *request) {
 bool write_order_needs_repeat(const struct request *request) {
     CHECK(put_is_exposed(&request->put));
     return request->write.newer.value != 0 && request->put.stage == STAGE_EXPOSED &&
-           !request->from_peer && !(request->put.is_client_delete && request->write.is_outbid);
+           !request->from_peer && !(request->put.is_client_delete && request->write.outbid != 0);
 }
 
 bool write_order_repeat(struct node *node, struct request *request) {

@@ -22,7 +22,8 @@ struct merge {
     struct timestamp old_latest; /* object_latest(), if it was due */
     uint64_t old_digest;
     bool changed;
-    bool existed, is_outbid; /* see struct origin */
+    bool existed;            /* see struct origin */
+    uint8_t outbid;          /* likewise */
     struct timestamp newer;  /* see struct origin */
     bool is_gone;            /* nothing is left of the object */
     bool may_lack_later;     /* what was found is older than a value that the disk has lost */
