@@ -97,8 +97,9 @@ static uint32_t wish_or(uint32_t wishes, uint32_t option, uint8_t usual) {
 static enum outcome outcome_of_write(const struct side *side, uint32_t node, uint32_t wishes) {
     const struct keyspace_config *keyspace = &side->keyspace;
     uint32_t owners = side->owners;
+    uint8_t dw = keyspace->dw_is_w ? 0 : keyspace->dw; /* the word needs nobody beside W */
     enum outcome outcome =
-        worse(outcome_among(owners, owners, wish_or(wishes, 1, keyspace->dw), trial.sloppy),
+        worse(outcome_among(owners, owners, wish_or(wishes, 1, dw), trial.sloppy),
               outcome_among(owners, owners, wish_or(wishes, 2, keyspace->pw), false));
     if (wish_or(wishes, 0, 0) == 0 && keyspace->w_place != QUORUM_ANYWHERE)
         return worse(outcome, outcome_in_centres(owners, keyspace->w_place, node, trial.sloppy));

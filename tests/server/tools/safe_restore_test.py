@@ -35,7 +35,7 @@ class SafeRestoreTest(ClusterTest):
         self.assertEqual(self.settings()["linearizable"], "false")
 
     def test_each_setting_gets_the_stronger_value(self):
-        self.prepare(keyspace("n: 1, survives_flush: true"), keyspace(
+        self.prepare(keyspace("n: 1, dw: 0, survives_flush: true"), keyspace(
             "n: 3, w: 3, dw: 3, pr: 1, pw: 2, sloppy: false, strict: true, siblings: error"))
         before = self.settings()
         self.restore()
