@@ -400,6 +400,18 @@ static bool raise_keyspaces(struct map_contents *draft, const struct bytes *keep
     return changes;
 }
 
+/* The plan is not committed by this. A move that is under way begins anew, so that its requests go
+ * by the next promises too. */
+static void move_for_promises(struct map_contents *draft, const struct map_contents *now) {
+    uint32_t staged_count = draft->staged_count;
+    draft->staged_count = 0;
+    map_draft_place(draft, now);
+    draft->staged_count = staged_count;
+    for (uint32_t i = 0; i < draft->partition_count; i++)
+        draft->partitions[i].since = draft->version;
+    map_draft_settle(draft, false);
+}
+
 struct cluster_map *cluster_map_upgrade(const struct cluster_map *map, uint32_t protocol,
                                         const struct bytes *keep_dw, uint32_t keep_count,
                                         struct buffer *problem) {
@@ -419,8 +431,7 @@ struct cluster_map *cluster_map_upgrade(const struct cluster_map *map, uint32_t 
         map_draft_deinit(&draft);
         return refuse(problem, "the last change is about to end: try again in a second");
     }
-    map_draft_place(&draft, now);
-    map_draft_settle(&draft, false);
+    move_for_promises(&draft, now);
     return make(&draft, problem);
 }
 
