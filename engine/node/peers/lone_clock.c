@@ -78,12 +78,6 @@ static void log_change(struct node *node) {
     buffer_deinit(&words);
 }
 
-/* All clocks may have jumped, or this machine was suspended. One answer shows that. */
-static void ask_witnesses(struct node *node) {
-    for (uint32_t i = 0; i < 2; i++)
-        clock_skew_probe(node, node->peers->clock.witnesses[i]);
-}
-
 static void review(struct node *node) {
     struct lone_clock *own = &node->peers->clock;
     bool was_alone = own->is_alone;
@@ -93,9 +87,17 @@ static void review(struct node *node) {
     if (own->is_alone == was_alone)
         return;
     own->since = node->now;
+    own->must_ask = own->is_alone;
     log_change(node);
-    if (own->is_alone)
-        ask_witnesses(node);
+}
+
+void lone_clock_ask(struct node *node) {
+    struct lone_clock *own = &node->peers->clock;
+    for (uint32_t i = 0; own->must_ask && i < 2; i++) {
+        if (is_member(node, own->witnesses[i]))
+            clock_skew_probe(node, own->witnesses[i]);
+    }
+    own->must_ask = false;
 }
 
 void lone_clock_look(struct node *node) {
@@ -136,14 +138,14 @@ static bool hears_of_other_time(const struct node *node) {
 }
 
 bool lone_clock_beat(struct node *node) {
-    const struct lone_clock *own = &node->peers->clock;
+    struct lone_clock *own = &node->peers->clock;
     review(node);
     /* Among many members, those that agreed long ago may have changed as well. */
     if (clock_skew_is_slow_to_spread(node) && hears_of_other_time(node))
         clock_skew_ask(node);
     if (!own->is_alone)
         return false;
-    ask_witnesses(node);
+    own->must_ask = true;
     return instant_reached(node->now, instant_after(own->since, node->config.gossip_interval));
 }
 

@@ -32,13 +32,16 @@ struct heard_clock {
 struct lone_clock {
     int64_t origin;   /* of this node's clock, at the last review */
     bool is_disputed; /* Some other host has been heard, and none agrees. */
-    bool is_alone;
+    bool is_alone, must_ask;
     uint32_t witnesses[2]; /* while it is alone */
     struct instant since;
 };
 
 /* At the beginning of each step. */
 void lone_clock_look(struct node *node);
+/* At the end of each step: asks the witnesses for their time, if that is due. All clocks may have
+ * jumped, or this machine was suspended, and one answer shows that. */
+void lone_clock_ask(struct node *node);
 void lone_clock_hear(struct node *node, uint32_t member, struct wall_time told);
 /* With each heartbeat. True while the clock has stood alone for longer than it takes to hear that
  * all clocks have jumped. */
