@@ -27,7 +27,9 @@ static inline bool cluster_allows(const struct node *node, uint32_t version) {
 /* Whether conditional writes of ordinary keys take a ballot. A node that does not know the version
  * yet would rather fail among older members than grant a lock twice. */
 static inline bool cluster_has_ballots(const struct node *node) {
-    return node_cluster_version(node) == 0 || cluster_allows(node, PROTOCOL_DEFAULTS);
+    uint32_t version = node_cluster_version(node);
+    return (version != 0 ? version : node_configuration(node)->protocol_newest) >=
+           PROTOCOL_DEFAULTS;
 }
 
 #endif

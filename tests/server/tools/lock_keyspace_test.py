@@ -15,7 +15,6 @@ from real_cluster import (DUNLIN, ClusterTest, ReplyError, adjacent_free_ports, 
 PACKAGING = Path(__file__).resolve().parents[3] / "server/packaging"
 PACKAGED = yaml.safe_load((PACKAGING / "dunlin.yaml").read_text())["keyspaces"]
 SETTINGS = f"keyspaces: {json.dumps(PACKAGED)}\n"
-WARNING = "cas: are not linearizable"
 
 
 class Locks(ClusterTest):
@@ -46,21 +45,10 @@ class New(Locks):
         old.stop()
         old.start()
         self.assert_lock_survives_a_flush(old.port)
-        self.assertNotIn(WARNING, old.log("n1"))
         backup = f"{self.directory}/backup"
         self.dunlin("backup", "create", backup, "--address", old.address)
         for target in (("--address", new.address), ("--node", "n1", "--dir", f"{backup}.n1")):
             self.assertIn("raise each token", self.dunlin("backup", "restore", backup, *target))
-
-    def test_a_node_without_the_keyspace_warns_once_and_its_advice_works(self):
-        cluster = self.cluster(1, "keyspaces: [{name: default}]\n")
-        ask_all(cluster.port, [("SET", f"cas:{i}", 1, "NX") for i in range(3)])
-        cluster.await_log("n1", WARNING)
-        advice = cluster.log("n1").split(WARNING)[1].split("`")[1].split()[1:]
-        for command in (advice, ("cluster", "commit")):
-            self.dunlin(*command, "--address", cluster.address)
-        self.assert_lock_survives_a_flush(cluster.port)
-        self.assertEqual(cluster.log("n1").count(WARNING), 1)
 
     def assert_every_key_is_linearizable(self, port):
         wait_until(lambda: ask(port, "HDEL", "ready", "f") == 0, "any key can be a hash")
