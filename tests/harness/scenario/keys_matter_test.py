@@ -43,6 +43,7 @@ NOT_REACHED = {f"{place}.{key}" for place, keys in {
     "network": "connection_timeout",
     "disk": "reports_free_space",
     "cluster": "suspect_after resizes ask_all flow_control forms_first scan",
+    "cluster.store": "sync_interval",
     "cluster.limits": "disk_reserve scrub_rate repair_rate hints",
     "cluster.keyspace": "atomicity survives_flush siblings pw sloppy strict",
     "cluster.fixed_limits": "compaction_piece manifest table_index block_waiters",
@@ -103,7 +104,7 @@ CHANGES = """
 - [disk, disk, {}, {read_latency: {low: 3ms}, write_latency: {low: 3ms}, sync_latency: {low: 3ms}, capacity: 40KiB,
     read_error: 1/10, write_error: 1/10, sync_error: 1/10, bit_rot: 1/10, lost_write: 1/10, misdirected_write: 1/10,
     rot_every: {low: 100ms}}]
-- [disk, disk, {cluster: {store: {sync: never, memtable: 1MiB, log_segment: 1MiB}},
+- [disk, disk, {cluster: {keyspace: {dw: 0}, store: {sync: never, memtable: 1MiB, log_segment: 1MiB}},
     faults: [{at: 3s, for: 1s, kind: crash, nodes: all, how: power}]}, {sector: 64, unsynced: lost}]
 - [disk, disk, {disk: {capacity: 40KiB}}, {refusal: 1/10, reports_free_space: true}]
 - [limits, cluster.limits, {disk: {capacity: 40KiB, reports_free_space: true}}, {disk_reserve: 0}]
