@@ -1,5 +1,5 @@
 /* stale_reply: what a read returns from a replica that has missed the last write of a key.
- * Only strings can be stale, because the other types need a linearizable keyspace.
+ * Only the reads of strings are made stale.
  *
  *     if (stale_reply_is_possible(call)) stale_reply_append(&read, fresh_reply, &reply);
  */
