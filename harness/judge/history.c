@@ -71,6 +71,7 @@ struct history *history_create(const struct scenario *scenario) {
     history->truth.clocks = truth_clocks_create();
     history->truth.maps = truth_maps_create(&scenario->cluster);
     history->truth.reports = truth_reports_create(scenario->cluster.node_count);
+    history->truth.ballots_from = scenario_has_old_program(scenario) ? UINT64_MAX : 0;
     history->truth.consensus = truth_consensus_create(history);
     if (scenario_has_updates(scenario) || history_demands(history, ORACLE_REDIS_MODEL))
         history->updates = updates_create(history);

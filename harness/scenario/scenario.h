@@ -429,6 +429,8 @@ struct scenario *scenario_load_bytes(struct bytes text, const char *path, struct
 void scenario_destroy(struct scenario *scenario);
 /* Whether any client uses expiry, counters, conditional writes or transactions. */
 bool scenario_has_updates(const struct scenario *scenario);
+/* Whether any client sends conditional writes, or spells its commands as such. */
+bool scenario_has_conditional_writes(const struct scenario *scenario);
 /* As node_config_default(), which parses every setting, but only the first time. */
 const struct node_config *scenario_default_node(void);
 /* A key whose keyspace is not linearizable for the whole run can only be a string. */

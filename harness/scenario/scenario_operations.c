@@ -114,6 +114,17 @@ bool scenario_has_updates(const struct scenario *scenario) {
     return has;
 }
 
+bool scenario_has_conditional_writes(const struct scenario *scenario) {
+    bool has = scenario->spelling != SPELLING_COMMANDS;
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        for (uint32_t action = ACTION_FIRST_OF_TYPES; action < ACTION_COUNT; action++)
+            has |= scenario->groups[i].mix[action] != 0 && action_is(action, ACTION_CONDITIONAL);
+    }
+    for (uint32_t i = 0; i < scenario->operation_count && !has; i++)
+        has = action_is(scenario->operations[i].action, ACTION_CONDITIONAL);
+    return has;
+}
+
 static void load_operation(struct loader *loader, const struct operation_file *file,
                            struct scenario_operation *to) {
     const struct scenario *scenario = loader->scenario;

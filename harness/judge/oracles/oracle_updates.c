@@ -340,9 +340,9 @@ void oracle_check_backed_up_updates(struct history *history, uint32_t key,
 
 /* The ledger ties no copies to their increments, so it cannot tell which of them a loss excuses. */
 static bool has_only_lasting_updates(const struct history *history, uint32_t key) {
-    return truth_consensus_holds(history, key) && truth_follows_stores(&history->truth) &&
-           history->keys[key].last_write == 0 && truth_last_loss(history) == 0 &&
-           !truth_key_has_lost(history, key, WHOLE_RUN);
+    return history->keys[key].has_ballots && truth_consensus_holds(history, key) &&
+           truth_follows_stores(&history->truth) && history->keys[key].last_write == 0 &&
+           truth_last_loss(history) == 0 && !truth_key_has_lost(history, key, WHOLE_RUN);
 }
 
 void oracle_check_final_sum(struct history *history, uint32_t key, int64_t sum,

@@ -43,7 +43,10 @@ struct truth {
     struct truth_clocks *clocks;
     struct truth_maps *maps;
     struct truth_reports *reports;
-    struct truth_consensus *consensus; /* null: no key is ever linearizable */
+    struct truth_consensus *consensus; /* null: no key ever takes a ballot */
+    /* When the first node went by the cluster version that gives every key ballots (UINT64_MAX:
+     * none has yet), and when a node last went by an older one. */
+    uint64_t ballots_from, old_version_until;
     /* Members are trusted, so what any node stores or says may rest on lies from then on. */
     bool has_met_liar;
     bool is_beyond_model;      /* A fault has left the model, with `within_fault_model: false`. */
@@ -59,6 +62,16 @@ struct truth {
 /* Whether the ledger knows what every store holds. */
 static inline bool truth_follows_stores(const struct truth *truth) {
     return !truth->has_met_liar && !truth->is_real && !truth->is_unneeded;
+}
+
+/* Whether a conditional write may take a ballot by now, also outside linearizable keyspaces. */
+static inline bool truth_has_ballots(const struct truth *truth) {
+    return truth->ballots_from != UINT64_MAX;
+}
+
+/* Since when every conditional write must take one; UINT64_MAX: not yet. */
+static inline uint64_t truth_ballots_since(const struct truth *truth) {
+    return larger_of(truth->ballots_from, truth->old_version_until);
 }
 
 /* --- copies */

@@ -20,7 +20,7 @@ struct promised_key {
     uint64_t hit_at;                /* A loss last hit it then. */
     uint64_t outvoted_since;        /* Most replicas have lacked data since then. 0: they do not. */
     uint64_t last_round;            /* 0: it has had none */
-    uint8_t least_n;                /* of the linearizable forms of its keyspace */
+    uint8_t least_n;                /* of the forms of its keyspace that have ballots */
     bool is_linearizable;
     bool has_begun; /* some node may have run consensus on it */
 };
@@ -57,15 +57,16 @@ static void break_promise(struct promised_key *key, enum consensus_lapse why, ui
     begin_period(key, now);
 }
 
-/* 0: the scenario never makes it linearizable. */
-static uint8_t least_n_of(const struct scenario *scenario, struct bytes name) {
+/* Of its keyspace's linearizable forms, or of all. 0: there is none. */
+static uint8_t least_n_of(const struct scenario *scenario, struct bytes name, bool of_all) {
     uint8_t least = 0;
     for (uint32_t i = 0; i <= scenario->fault_count; i++) {
         const struct scenario_cluster *cluster =
             i < scenario->fault_count ? scenario->faults[i].cluster : &scenario->cluster;
         const struct keyspace_config *keyspace =
             cluster == NULL ? NULL : scenario_keyspace_of(cluster, name);
-        if (keyspace != NULL && keyspace->linearizable && (least == 0 || keyspace->n < least))
+        if (keyspace != NULL && (of_all || keyspace->linearizable) &&
+            (least == 0 || keyspace->n < least))
             least = keyspace->n;
     }
     return least;
@@ -84,7 +85,8 @@ static bool has_any(const struct scenario *scenario) {
 
 struct truth_consensus *truth_consensus_create(struct history *history) {
     const struct scenario *scenario = history->scenario;
-    if (!has_any(scenario))
+    bool all_have_ballots = scenario_has_conditional_writes(scenario);
+    if (!all_have_ballots && !has_any(scenario))
         return NULL;
     struct truth_consensus *consensus =
         memory_allocate_zeroed(1, sizeof *consensus + history->key_count * sizeof *consensus->keys);
@@ -93,8 +95,8 @@ struct truth_consensus *truth_consensus_create(struct history *history) {
     for (uint32_t key = 0; key < history->key_count; key++) {
         buffer_clear(&name);
         history_full_key(history, key, &name);
-        consensus->keys[key].least_n = least_n_of(scenario, buffer_bytes(&name));
-        history->keys[key].has_ballots = consensus->keys[key].least_n != 0;
+        consensus->keys[key].least_n = least_n_of(scenario, buffer_bytes(&name), all_have_ballots);
+        history->keys[key].has_ballots = least_n_of(scenario, buffer_bytes(&name), false) != 0;
         promise(&consensus->keys[key],
                 scenario_keyspace_of(&scenario->cluster, buffer_bytes(&name))->linearizable, 0);
     }
@@ -106,6 +108,10 @@ void truth_consensus_destroy(struct truth_consensus *consensus) {
     for (uint32_t key = 0; consensus != NULL && key < consensus->key_count; key++)
         LIST_DEINIT(&consensus->keys[key].periods);
     memory_release(consensus);
+}
+
+static bool is_followed(const struct history *history, uint32_t key) {
+    return history->truth.consensus != NULL && history->truth.consensus->keys[key].least_n != 0;
 }
 
 /* --- losses ----------------------------------------------------------------------------------- */
@@ -192,7 +198,7 @@ void truth_consensus_note_silent_loss(struct history *history, uint32_t node, ui
 }
 
 void truth_consensus_note_hidden_key(struct history *history, uint32_t key, uint64_t now) {
-    if (history->keys[key].has_ballots)
+    if (is_followed(history, key))
         break_promise(&history->truth.consensus->keys[key], LAPSE_SILENT_LOSS, now);
 }
 
@@ -282,8 +288,7 @@ void truth_consensus_note_file(struct history *history, const struct scenario_cl
             scenario_keyspace_of(&history->scenario->cluster, buffer_bytes(&name));
         const struct keyspace_config *given = scenario_keyspace_of(cluster, buffer_bytes(&name));
         consensus->keys[key].has_begun |= given->linearizable;
-        if (first->linearizable != given->linearizable ||
-            (first->linearizable && first->n != given->n))
+        if (first->linearizable != given->linearizable || first->n != given->n)
             break_promise(&consensus->keys[key], LAPSE_OVERRULED, now);
     }
     buffer_deinit(&name);
@@ -306,6 +311,24 @@ bool truth_consensus_span(const struct history *history, uint32_t key, uint32_t 
     return false;
 }
 
+bool truth_consensus_sequence_span(const struct history *history, uint32_t key, uint64_t from,
+                                   struct span *span) {
+    if (!is_followed(history, key) || history->truth.has_met_liar)
+        return false;
+    const struct promised_key *promised = &history->truth.consensus->keys[key];
+    *span = (struct span){larger_of(from, truth_ballots_since(&history->truth)), UINT64_MAX};
+    for (uint32_t i = 0; i < promised->periods.count && span->until == UINT64_MAX; i++) {
+        const struct period *period = &promised->periods.items[i];
+        if (period->lapse < LAPSE_SILENT_LOSS)
+            continue;
+        if (period->span.from > span->from)
+            span->until = period->span.from;
+        else
+            span->from = larger_of(span->from, period->span.until);
+    }
+    return span->from != UINT64_MAX;
+}
+
 static enum consensus_lapse find_lapse(const struct promised_key *key, struct span span,
                                        enum consensus_lapse least) {
     for (uint32_t i = 0; i < key->periods.count; i++) {
@@ -324,7 +347,7 @@ enum consensus_lapse truth_consensus_lapse(const struct history *history, uint32
 }
 
 bool truth_consensus_holds_in(const struct history *history, uint32_t key, struct span span) {
-    return history->keys[key].has_ballots &&
+    return is_followed(history, key) &&
            find_lapse(&history->truth.consensus->keys[key], span, LAPSE_SILENT_LOSS) == LAPSE_NONE;
 }
 

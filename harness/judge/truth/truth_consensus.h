@@ -1,4 +1,5 @@
-/* truth_consensus: when a key's keyspace is linearizable, within the fault model.
+/* truth_consensus: when a key's keyspace is linearizable, and when its ballots are within the fault
+ * model.
  *
  *     map          1 .... 2 (turns it on) .... 4 (has ended) ......... 5 (turns it off) ....
  *     promised                                 |-----------------------|
@@ -24,7 +25,7 @@ enum consensus_lapse {
     LAPSE_OVERRULED,     /* A map was forced, files differ, or a node has lied. This never ends. */
 };
 
-/* Sets `has_ballots` of the history's keys. Returns null if no keyspace is ever linearizable. */
+/* Sets `has_ballots` of the history's keys. Returns null if no key ever takes a ballot. */
 struct truth_consensus *truth_consensus_create(struct history *history);
 void truth_consensus_destroy(struct truth_consensus *consensus);
 
@@ -55,6 +56,10 @@ void truth_consensus_note_file(struct history *history, const struct scenario_cl
 /* False when the key has no such span. A span that still lasts ends at UINT64_MAX. */
 bool truth_consensus_span(const struct history *history, uint32_t key, uint32_t index,
                           struct span *span);
+/* The first span from that time on in which the key's conditional writes must form a sequence,
+ * whatever its keyspace is. False when there is none. */
+bool truth_consensus_sequence_span(const struct history *history, uint32_t key, uint64_t from,
+                                   struct span *span);
 /* The first lapse of the key within the span. */
 enum consensus_lapse truth_consensus_lapse(const struct history *history, uint32_t key,
                                            struct span span);

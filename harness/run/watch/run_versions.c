@@ -111,6 +111,14 @@ static bool knew_no_version(const struct node *node, const struct mark_log *log)
            (node_phase(node) == NODE_SERVING && (version == 0 || has_just_founded));
 }
 
+/* A node that knows no version in a cluster that has the new one is empty, and owns no key yet. */
+static void note_version(struct truth *truth, uint32_t version, uint64_t now) {
+    if (version >= PROTOCOL_DEFAULTS && !truth_has_ballots(truth))
+        truth->ballots_from = now;
+    else if (version != 0 && version < PROTOCOL_DEFAULTS)
+        truth->old_version_until = now;
+}
+
 void run_check_versions(struct run *run, const struct watched_step *step) {
     uint32_t host = step->host;
     const struct node *node = run->nodes[host].node;
@@ -120,6 +128,7 @@ void run_check_versions(struct run *run, const struct watched_step *step) {
     if (watch->founds[host] < spoken && knew_no_version(node, &run->mark_log))
         watch->founds[host] = spoken;
     check_rise(run, host, node, version);
+    note_version(&run->history->truth, version, world_now(run->world).nanoseconds);
     if (version == PEER_PROTOCOL_VERSION)
         return;
     if (spoken < PEER_PROTOCOL_VERSION && halts_as_outdated(step->effects)) {
