@@ -219,12 +219,13 @@ void client_fail_write(struct client *client, uint32_t id, struct bytes error) {
 static void take_write(struct client *client, struct bytes reply, bool *failed) {
     *failed = reply.data[0] == '-';
     (void)snprintf(client->answer, sizeof client->answer, "ok");
+    client->history->writes[client->write].has_found = reply_begins_with(reply, ":1");
     if (*failed)
         client_fail_write(client, client->write, sentence_of(reply));
     else
         history_end_write(client->history, client->write, WRITE_ACKNOWLEDGED, client_now(client));
     if (client->action == ACTION_REMOVE && !*failed) {
-        struct shown before = {.exists = reply_begins_with(reply, ":1")};
+        struct shown before = {.exists = client->history->writes[client->write].has_found};
         history_note_shown(client->history, client->connection, &before);
     }
     struct reply_reader reader = {.bytes = reply};

@@ -92,6 +92,8 @@ struct write_record {
     bool met_text;        /* its increment was declined */
     bool leaves_deadline; /* as its answer says */
     bool is_of_flush;     /* so no reply tells whether it has found the key */
+    bool has_found;       /* its DEL was answered with the count 1 */
+    bool was_undisturbed; /* a DEL that all of its key's replicas could answer */
     bool is_stored;       /* the run began with it, and no client has sent it */
     bool is_lost;         /* it counts among `writes_lost` */
 };
@@ -139,6 +141,7 @@ struct key_record {
     /* By the clients' clock alone (real_time.h). */
     uint32_t newest_plain, deletes_under_way;
     uint64_t deleted_by, expires_from, expires_by;
+    uint32_t final_write; /* the only value that its owners hold at the end; 0: none */
     uint32_t write_count;
     uint32_t frontier_count;
     uint32_t frontier[FRONTIER_MAX];

@@ -2,6 +2,7 @@
 #include "harness/judge/oracles/oracle_updates.h"
 
 #include "engine/base/text.h"
+#include "harness/judge/oracles/reachable_quorum.h"
 #include "harness/judge/record/written_value.h"
 #include "server/text/quoting.h"
 
@@ -29,6 +30,11 @@ void updates_end_write(struct history *history, uint32_t id, const struct write_
     if (history->updates == NULL)
         return;
     struct key_model *model = &history->updates->models[history->writes[id].key];
+    struct write_record *write = &history->writes[id];
+    write->was_undisturbed =
+        write->action == ACTION_REMOVE && write->outcome == WRITE_ACKNOWLEDGED &&
+        !write->is_of_flush && truth_ballots_since(&history->truth) <= write->begun &&
+        replicas_were_undisturbed(history, write->key, node_set_of(write->node), write->begun);
     oracle_model_write(history, id, answer, now);
     oracle_serial_end(history, id, answer, now);
     model->under_way--;

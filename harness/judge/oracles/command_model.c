@@ -1,6 +1,8 @@
 /* One key of a Redis server, and what may happen to it that no reply tells of. */
 #include "harness/judge/oracles/command_order_internal.h"
 
+#include "engine/base/min_max.h"
+
 enum { AMOUNTS_TRIED_MAX = 12, WATCHERS = 64 };
 
 static const struct shown UNSEEN = {.exists = true, .write = UINT32_MAX};
@@ -8,23 +10,37 @@ static const struct shown NEW_COUNTER = {.exists = true, .is_number = true};
 
 /* --- writes in doubt -------------------------------------------------------------------------- */
 
+/* For a command that changes the value or the deadline, whichever value it finds. */
+static enum doubt kind_of(const struct ordered_command *command) {
+    if (command->effect != LEAVES_VALUE)
+        return DOUBT_DEADLINE;
+    if (!command->left.exists)
+        return DOUBT_DELETE;
+    if (command->deadline_effect == CLEARS_DEADLINE)
+        return DOUBT_VALUE;
+    return command->need == NEEDS_VALUE ? DOUBT_LEASE : DOUBT_DATED_VALUE;
+}
+
 void doubts_add(struct doubts *doubts, const struct ordered_command *command) {
-    if (command->effect == LEAVES_VALUE && command->need == NEEDS_VALUE && command->found.exists) {
+    if (command->effect == LEAVES_VALUE && command->need == NEEDS_VALUE && command->found.exists)
         *LIST_ADD(&doubts->comparisons) = *command;
-    } else if (command->effect == LEAVES_VALUE) {
-        bool is_dated = command->deadline_effect != CLEARS_DEADLINE;
-        doubts->begun[!command->left.exists ? DOUBT_DELETE
-                      : is_dated            ? DOUBT_DATED_VALUE
-                                            : DOUBT_VALUE]++;
-    } else {
-        doubts->begun[DOUBT_DEADLINE] += command->deadline_effect != KEEPS_DEADLINE;
-    }
+    else if (command->effect == LEAVES_VALUE || command->deadline_effect != KEEPS_DEADLINE)
+        doubts->begun[kind_of(command)]++;
     if (command->effect != ADDS_AMOUNT)
         return;
     doubts->begun[DOUBT_COUNTER]++;
     doubts->begun[command->amount < 0 ? DOUBT_DOWN : DOUBT_UP] +=
         (uint64_t)(command->amount < 0 ? -command->amount : command->amount);
     *LIST_ADD(&doubts->amounts) = command->amount;
+}
+
+/* Those that a situation has used may have been the ones that have lapsed. */
+void doubts_lapse(struct doubts *doubts, const struct ordered_command *command,
+                  struct situations *possible) {
+    enum doubt kind = kind_of(command);
+    doubts->lapsed[kind]++;
+    for (uint32_t i = 0; i < possible->count; i++)
+        possible->items[i].used[kind] = max_u64(possible->items[i].used[kind], doubts->lapsed[kind]);
 }
 
 void doubts_deinit(struct doubts *doubts) {
@@ -143,6 +159,7 @@ enum silent_step {
     SILENT_DELETE,
     SILENT_VALUE,
     SILENT_DATED_VALUE,
+    SILENT_LEASE,
     SILENT_COUNTER,
     SILENT_INCREMENTS,
     SILENT_LAST_DEADLINE,
@@ -203,6 +220,9 @@ static bool take_step(const struct doubts *doubts, struct key_situation *situati
     case SILENT_DATED_VALUE:
         set_value(situation, UNSEEN, DATING_UNKNOWN);
         return use(doubts, situation, DOUBT_DATED_VALUE, 1);
+    case SILENT_LEASE:
+        set_value(situation, UNSEEN, DATING_UNKNOWN);
+        return !existed && use(doubts, situation, DOUBT_LEASE, 1);
     case SILENT_COUNTER:
         set_value(situation, NEW_COUNTER, DATING_NONE);
         return !existed && use(doubts, situation, DOUBT_COUNTER, 1);

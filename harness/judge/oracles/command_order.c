@@ -7,11 +7,12 @@
 
 enum { UNDER_WAY_MAX = 64, SITUATIONS_MAX = 1 << 17 };
 
-/* A beginning or an end. */
+enum moment_kind { MOMENT_BEGINS, MOMENT_ENDS, MOMENT_LAPSES };
+
 struct moment {
     uint64_t place;
     uint32_t command;
-    bool ends;
+    enum moment_kind kind;
 };
 
 /* A set of situations. Of two that differ only in the writes in doubt that they have used up, it
@@ -130,12 +131,15 @@ static enum order_verdict end_command(struct search *search, uint32_t slot) {
 }
 
 static enum order_verdict take_moment(struct search *search, const struct ordered_command *command,
-                                      bool ends) {
+                                      enum moment_kind kind) {
     if (command->until == ORDER_IN_DOUBT) {
-        doubts_add(&search->doubts, command);
+        if (kind == MOMENT_LAPSES)
+            doubts_lapse(&search->doubts, command, &search->possible);
+        else
+            doubts_add(&search->doubts, command);
         return ORDER_FOUND;
     }
-    if (ends) {
+    if (kind == MOMENT_ENDS) {
         uint32_t slot = 0;
         while (search->under_way[slot] != command)
             slot++;
@@ -175,6 +179,8 @@ static int compare_moments(const void *left, const void *right) {
     const struct moment *one = left, *other = right;
     if (one->place != other->place)
         return one->place < other->place ? -1 : 1;
+    if ((one->kind == MOMENT_LAPSES) != (other->kind == MOMENT_LAPSES))
+        return one->kind == MOMENT_LAPSES ? 1 : -1;
     return (one->command > other->command) - (one->command < other->command);
 }
 
@@ -183,9 +189,11 @@ enum order_verdict command_order_find(struct ordered_command *commands, uint32_t
     end_seen_writes(commands, count);
     LIST_OF(struct moment) moments = {0};
     for (uint32_t i = 0; i < count; i++) {
-        *LIST_ADD(&moments) = (struct moment){commands[i].from, i, false};
+        *LIST_ADD(&moments) = (struct moment){commands[i].from, i, MOMENT_BEGINS};
         if (commands[i].until != ORDER_IN_DOUBT)
-            *LIST_ADD(&moments) = (struct moment){commands[i].until, i, true};
+            *LIST_ADD(&moments) = (struct moment){commands[i].until, i, MOMENT_ENDS};
+        else if (commands[i].lapses_at != 0)
+            *LIST_ADD(&moments) = (struct moment){commands[i].lapses_at, i, MOMENT_LAPSES};
     }
     if (moments.count > 0)
         qsort(moments.items, moments.count, sizeof *moments.items, compare_moments);
@@ -194,7 +202,7 @@ enum order_verdict command_order_find(struct ordered_command *commands, uint32_t
     enum order_verdict verdict = ORDER_FOUND;
     for (uint32_t i = 0; i < moments.count && verdict == ORDER_FOUND; i++) {
         *culprit = moments.items[i].command;
-        verdict = take_moment(&search, &commands[*culprit], moments.items[i].ends);
+        verdict = take_moment(&search, &commands[*culprit], moments.items[i].kind);
     }
     LIST_DEINIT(&moments);
     LIST_DEINIT(&search.possible);

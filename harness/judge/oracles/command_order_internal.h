@@ -11,6 +11,7 @@ enum doubt {
     DOUBT_DELETE,
     DOUBT_VALUE,
     DOUBT_DATED_VALUE,
+    DOUBT_LEASE, /* a SET NX with a deadline */
     DOUBT_DEADLINE,
     DOUBT_COUNTER,
     DOUBT_UP,
@@ -31,7 +32,7 @@ struct key_situation {
 
 /* The writes in doubt that have begun. */
 struct doubts {
-    uint64_t begun[DOUBTS];
+    uint64_t begun[DOUBTS], lapsed[DOUBTS];
     LIST_OF(int64_t) amounts;
     LIST_OF(struct ordered_command) comparisons; /* each fits one value only */
 };
@@ -42,6 +43,9 @@ struct situations {
 };
 
 void doubts_add(struct doubts *doubts, const struct ordered_command *command);
+/* The write, which has no condition and adds nothing, can no longer take effect. */
+void doubts_lapse(struct doubts *doubts, const struct ordered_command *command,
+                  struct situations *possible);
 void doubts_deinit(struct doubts *doubts);
 
 /* Whether the command changes nothing, and fits the situation as it is. */

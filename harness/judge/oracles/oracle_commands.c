@@ -131,10 +131,9 @@ static struct expiry_times expiry_of(const struct history *history,
 
 /* --- one key ---------------------------------------------------------------------------------- */
 
-/* False when it says nothing, and has done nothing. */
-static bool describe(const struct history *history, const struct clock_bounds *clocks,
-                     const struct logged_operation *operation, struct span span,
-                     struct ordered_command *command) {
+bool oracle_describe_command(const struct history *history, const struct clock_bounds *clocks,
+                             const struct logged_operation *operation, struct span span,
+                             struct ordered_command *command) {
     const struct write_record *write = &history->writes[operation->write];
     bool is_early = operation->begun < span.from;
     bool is_answered =
@@ -196,7 +195,8 @@ enum order_verdict oracle_check_commands(struct history *history, const struct c
     struct ordered_command *commands = memory_allocate_zeroed(count + 1, sizeof *commands);
     uint32_t taken = 0, culprit = 0;
     for (uint32_t i = 0; i < count && log->operations[operations[i]].begun < span.until; i++)
-        taken += describe(history, clocks, &log->operations[operations[i]], span, &commands[taken]);
+        taken += oracle_describe_command(history, clocks, &log->operations[operations[i]], span,
+                                         &commands[taken]);
     enum order_verdict verdict = command_order_find(commands, taken, &culprit);
     if (verdict == ORDER_NONE)
         report(history, &log->operations[log->moments[commands[culprit].from]], now);

@@ -11,6 +11,10 @@
 #include "harness/judge/ledger/clock_bounds.h"
 #include "harness/judge/oracles/command_order.h"
 
+/* False when the operation says nothing, and has done nothing. */
+bool oracle_describe_command(const struct history *history, const struct clock_bounds *clocks,
+                             const struct logged_operation *operation, struct span span,
+                             struct ordered_command *command);
 /* `operations` are the log positions of all operations of one key. Replies count only within the
  * span. Writes from before it count as in doubt, and as if they had no condition. */
 enum order_verdict oracle_check_commands(struct history *history, const struct clock_bounds *clocks,

@@ -309,6 +309,8 @@ void oracle_check_end(struct history *history, uint32_t key, const struct key_en
     /* One owner suffices to say that a write is not lost, and one without a deleted value that the
      * delete is not. */
     if (history_admit(history, key, &end->somewhere, now)) {
+        if (end->somewhere.count == 1 && end->everywhere.count == 1)
+            history->keys[key].final_write = end->everywhere.ids[0];
         check_order(history, key, &end->everywhere, name, UINT64_MAX, now);
         check_antichain(history, &end->everywhere, name, now);
         check_resurrected(history, key, &end->everywhere, name, UINT64_MAX, now);

@@ -9,27 +9,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* The operations of a log, key by key. */
-struct by_key {
-    uint32_t *operations;
-    uint32_t *ends; /* [key]: where the key's operations end, and those of the next begin */
-    struct register_operation *judged;
-};
-
-static void sort_by_key(const struct history *history, struct by_key *by_key) {
-    const struct operation_log *log = history->log;
-    *by_key = (struct by_key){.operations = calloc(log->count + 1, sizeof *by_key->operations),
-                              .ends = calloc(history->key_count + 1, sizeof *by_key->ends),
-                              .judged = calloc(log->count + 1, sizeof *by_key->judged)};
-    CHECK(by_key->operations != NULL && by_key->ends != NULL && by_key->judged != NULL);
-    for (uint32_t i = 0; i < log->count; i++)
-        by_key->ends[log->operations[i].key + 1]++;
-    for (uint32_t key = 0; key < history->key_count; key++)
-        by_key->ends[key + 1] += by_key->ends[key];
-    for (uint32_t i = 0; i < log->count; i++)
-        by_key->operations[by_key->ends[log->operations[i].key]++] = i;
-}
-
 static uint32_t replicas_of(const struct history *history, uint32_t key, uint32_t *unasked) {
     struct keyspace_config least = promises_least_keyspace(history, key);
     *unasked = least.n - least.r;
@@ -39,7 +18,8 @@ static uint32_t replicas_of(const struct history *history, uint32_t key, uint32_
 /* The operations of one key: by_key->operations[from] up to [until]. */
 struct key_operations {
     const struct history *history;
-    const struct by_key *by_key;
+    const struct operations_by_key *by_key;
+    struct register_operation *judged;
     struct clock_bounds *clocks; /* null until a key needs them */
     uint32_t key, from, until;
     uint64_t cut;      /* what follows is not promised to fit */
@@ -115,14 +95,14 @@ static bool take_read(const struct key_operations *of, const struct logged_opera
                                      is_plain(&history->writes[judged->value]));
 }
 
-/* Fills in by_key->judged, and returns with how many operations. */
+/* Fills in of->judged, and returns with how many operations. */
 static uint32_t gather(struct key_operations *of) {
     uint32_t count = 0;
     for (uint32_t pass = 0; pass < 2; pass++) {
         count = 0; /* the first pass finds dated_at */
         for (uint32_t i = of->from; i < of->until && operation_at(of, i)->begun < of->cut; i++) {
             const struct logged_operation *operation = operation_at(of, i);
-            struct register_operation *judged = &of->by_key->judged[count];
+            struct register_operation *judged = &of->judged[count];
             if (operation->end != OPERATION_FAILED)
                 count += operation->write != 0 ? take_write(of, operation, judged)
                                                : take_read(of, operation, judged);
@@ -275,7 +255,7 @@ static void check_key(struct history *history, struct key_operations *of, struct
         cut_at_losses(of);
     struct register_conflict conflict;
     uint32_t judged = gather(of);
-    bool has_order = register_has_order(of->by_key->judged, judged, &conflict);
+    bool has_order = register_has_order(of->judged, judged, &conflict);
     count_register(history, of, promised_until, judged);
     bool is_whole = !record->has_updates && operation_at(of, of->until - 1)->begun < of->cut;
     history->figures[FIGURE_STRICT_KEYS] += !record->has_updates;
@@ -287,19 +267,19 @@ static void check_key(struct history *history, struct key_operations *of, struct
 }
 
 void oracle_check_linearizability(struct history *history, struct instant now) {
-    struct by_key by_key;
     if (history->log == NULL ||
         history->scenario->expect.modes[ORACLE_LINEARIZABILITY] == ORACLE_OFF)
         return;
-    sort_by_key(history, &by_key);
+    struct operations_by_key by_key = operation_log_sort(history->log, history->key_count);
     struct key_operations of = {.history = history, .by_key = &by_key};
+    of.judged = calloc(history->log->count + 1, sizeof *of.judged);
+    CHECK(of.judged != NULL);
     for (; of.key < history->key_count; of.key++, of.from = of.until) {
         of.until = by_key.ends[of.key];
         if (of.from < of.until)
             check_key(history, &of, now);
     }
     clock_bounds_destroy(of.clocks);
-    free(by_key.operations);
-    free(by_key.ends);
-    free(by_key.judged);
+    operations_by_key_deinit(&by_key);
+    free(of.judged);
 }

@@ -5,6 +5,7 @@
 
 #include "harness/judge/oracles/reachable_quorum.h"
 #include "harness/judge/record/key_promises.h"
+#include "harness/judge/truth/truth_consensus.h"
 
 /* Whether the write may remove the key, or give its counter a value that it has had. */
 static bool breaks_series(const struct write_record *write) {
@@ -102,6 +103,12 @@ static void check_denial(struct history *history, uint32_t id, struct instant no
     buffer_deinit(&name);
 }
 
+static bool is_in_sequence(const struct history *history, const struct write_record *write) {
+    struct span span;
+    return truth_consensus_sequence_span(history, write->key, write->begun, &span) &&
+           span.from == write->begun && span.until == UINT64_MAX;
+}
+
 void oracle_serial_end(struct history *history, uint32_t id, const struct write_answer *answer,
                        struct instant now) {
     const struct write_record *write = &history->writes[id];
@@ -122,6 +129,7 @@ void oracle_serial_end(struct history *history, uint32_t id, const struct write_
     if (increments || write->action == ACTION_SETNX) {
         history->figures[FIGURE_SERIAL_REPLIES]++;
         history->figures[FIGURE_SERIAL_REPLIES_JUDGED] +=
+            (!increments && is_in_sequence(history, write)) ||
             judge_of(history, write, write, now) != ORACLE_COUNT;
     }
     if (increments)

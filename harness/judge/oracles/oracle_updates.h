@@ -4,6 +4,7 @@
  *     lapses.c            a deadline that every copy has replaced counts no more
  *     oracle_model.c      replies equal those of one Redis server                     redis_model
  *     oracle_serial.c     increments see each other; one NX wins                   serial_updates
+ *     oracle_sequence.c   conditional writes see each other, under any fault       serial_updates
  *     generations.c       a stored body is the join of its updates             updates, deadlines
  *     oracle_updates.c    each update takes effect once, whole, and lasts      updates, deadlines
  *     claims_expiry.c     nothing is removed early, and nothing expired stays              expiry
@@ -52,6 +53,11 @@ void oracle_model_ttl(struct history *history, const struct read_record *read, i
 void oracle_serial_begin(struct history *history, uint32_t id);
 void oracle_serial_end(struct history *history, uint32_t id, const struct write_answer *answer,
                        struct instant now);
+
+/* --- oracle_sequence.c */
+
+/* Of all operations in the history's log, after oracle_check_end() of each key. */
+void oracle_check_sequences(struct history *history, struct instant now);
 
 /* --- oracle_updates.c */
 

@@ -101,3 +101,21 @@ void operation_log_deinit(struct operation_log *log) {
     arena_deinit(&log->texts);
     *log = (struct operation_log){0};
 }
+
+struct operations_by_key operation_log_sort(const struct operation_log *log, uint32_t key_count) {
+    struct operations_by_key by_key = {.operations = calloc(log->count + 1, sizeof(uint32_t)),
+                                       .ends = calloc(key_count + 1, sizeof(uint32_t))};
+    CHECK(by_key.operations != NULL && by_key.ends != NULL);
+    for (uint32_t i = 0; i < log->count; i++)
+        by_key.ends[log->operations[i].key + 1]++;
+    for (uint32_t key = 0; key < key_count; key++)
+        by_key.ends[key + 1] += by_key.ends[key];
+    for (uint32_t i = 0; i < log->count; i++)
+        by_key.operations[by_key.ends[log->operations[i].key]++] = i;
+    return by_key;
+}
+
+void operations_by_key_deinit(struct operations_by_key *by_key) {
+    free(by_key->operations);
+    free(by_key->ends);
+}

@@ -78,4 +78,13 @@ void operation_log_explain(struct operation_log *log, uint32_t client, struct by
 void operation_log_note_reply(struct operation_log *log, uint32_t client, const char *reply);
 void operation_log_deinit(struct operation_log *log);
 
+/* The operations of a log, key by key. */
+struct operations_by_key {
+    uint32_t *operations;
+    uint32_t *ends; /* [key]: where the key's operations end, and those of the next begin */
+};
+
+struct operations_by_key operation_log_sort(const struct operation_log *log, uint32_t key_count);
+void operations_by_key_deinit(struct operations_by_key *by_key);
+
 #endif

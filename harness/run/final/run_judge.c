@@ -136,6 +136,7 @@ void run_judge(struct run *run) {
         if (!run->map_is_changing)
             judge_placement(run, key);
     }
+    oracle_check_sequences(history, world_now(run->world));
     if (run->counts_wrongly)
         history_fail(history, VIOLATION(ORACLE_CONVERGENCE, world_now(run->world)),
                      "the replicas of every key agree, but %s", run->why_not);
