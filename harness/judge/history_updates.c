@@ -21,7 +21,7 @@ void updates_note_step(struct history *history, uint32_t node, struct wall_time 
 void updates_begin_write(struct history *history, uint32_t id) {
     if (history->updates == NULL)
         return;
-    history->updates->models[history->writes[id].key].under_way++;
+    oracle_model_begin(history, id);
     oracle_serial_begin(history, id);
 }
 

@@ -10,6 +10,14 @@
 #include "harness/judge/ledger/generations.h"
 #include "harness/judge/ledger/wall_clocks.h"
 
+/* The writes of a key since none was under way. */
+struct delete_race {
+    bool is_judged; /* The model knew the key before, and all were undisturbed DELs. */
+    bool had_value;
+    uint64_t deadline; /* the earliest that this value can have had; 0: none */
+    uint32_t found;    /* the sum of their counts */
+};
+
 /* What one Redis server would hold under a key. The zero value is an absent key. */
 struct key_model {
     struct shown value;
@@ -21,6 +29,7 @@ struct key_model {
     uint32_t base;        /* the last SET or DEL, on which all since has built; 0: none */
     uint32_t under_way;   /* number of writes under way */
     uint64_t last_end;    /* when the last write ended */
+    struct delete_race race;
 };
 
 enum { SERIAL_RECENT = 32 };

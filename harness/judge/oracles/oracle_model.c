@@ -6,7 +6,8 @@
  *     the clocks      all agree on whether the key has expired
  *
  * Increments commute, so the model follows them also where they overlap. After any other overlap
- * it knows nothing of the key until the next SET or DEL. */
+ * it knows nothing of the key until the next SET or DEL. But of DELs that overlap only each other,
+ * exactly one must find the value. */
 #include "harness/judge/oracles/oracle_updates.h"
 
 #include "engine/base/text.h"
@@ -269,6 +270,41 @@ static void take_plain_write(const struct history *history, uint32_t id, bool is
         model->first_stray = 0;
 }
 
+void oracle_model_begin(struct history *history, uint32_t id) {
+    const struct write_record *write = &history->writes[id];
+    struct key_model *model = &history->updates->models[write->key], met;
+    if (model->under_way++ > 0)
+        return;
+    model->race = (struct delete_race){0};
+    if (write->action != ACTION_REMOVE ||
+        !foresee(history, write->key, write->begun, (struct instant){write->begun}, &met))
+        return;
+    /* A DEL asks a majority, whatever `r` is. */
+    struct keyspace_config keyspace = promises_least_keyspace(history, write->key);
+    model->race = (struct delete_race){.is_judged = 2 * keyspace.w > keyspace.n,
+                                       .had_value = model->value.exists,
+                                       .deadline = model->deadline.least};
+}
+
+static void check_race(struct history *history, uint32_t id, struct key_model *model,
+                       struct instant now) {
+    const struct write_record *write = &history->writes[id];
+    struct delete_race *race = &model->race;
+    race->is_judged &= write->was_undisturbed;
+    race->found += write->has_found;
+    if (!race->is_judged || model->under_way > 1 || race->found == race->had_value ||
+        (race->deadline != 0 && history->updates->clocks.highest_of_all >= race->deadline))
+        return;
+    struct buffer key = {0};
+    history_key_text(history, write->key, &key);
+    history_fail(history,
+                 VIOLATION(ORACLE_REDIS_MODEL, now, .key = named(write->key), .writes = {id},
+                           .rule = "deletes miscount a key"),
+                 "DEL #%u and those beside it count %u, but %.*s held %s", id, race->found,
+                 (int)key.size, (const char *)key.data, race->had_value ? "one value" : "nothing");
+    buffer_deinit(&key);
+}
+
 void oracle_model_write(struct history *history, uint32_t id, const struct write_answer *answer,
                         struct instant now) {
     const struct write_record *write = &history->writes[id];
@@ -280,6 +316,7 @@ void oracle_model_write(struct history *history, uint32_t id, const struct write
     model->is_given_up |= write->is_update && write->outcome == WRITE_IN_DOUBT;
     if (is_stray && (model->first_stray == 0 || id < model->first_stray))
         model->first_stray = id;
+    check_race(history, id, model, now);
     bool is_known = foresee(history, write->key, write->begun, now, &met);
     bool is_done = write->outcome == WRITE_ACKNOWLEDGED;
     history->figures[FIGURE_REPLIES_FOR_MODEL] +=

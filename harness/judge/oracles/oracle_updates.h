@@ -41,6 +41,7 @@ void oracle_check_told(struct history *history, const struct read_record *read, 
 
 /* --- oracle_model.c */
 
+void oracle_model_begin(struct history *history, uint32_t id);
 void oracle_model_write(struct history *history, uint32_t id, const struct write_answer *answer,
                         struct instant now);
 void oracle_model_read(struct history *history, const struct read_record *read,
