@@ -1,6 +1,6 @@
 # While the mode is turned off, only the replicas from before need a majority.
 # proof: harness/judge/claims/ballots.c
-# - roles.standing.after->linearizable && !has_most
+# - (will_be || !was) && !has_most
 # + !has_most
 name: consensus_is_turned_off
 seed_offset: 218139

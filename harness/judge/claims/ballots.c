@@ -153,15 +153,16 @@ static bool has_most(struct node_set nodes, struct node_set replicas, struct nod
     return 2 * node_set_count(node_set_minus(replicas, nodes)) < node_set_count(replicas);
 }
 
-/* While the mode is turned on or off, one side of the move has no consensus. */
+/* While the mode is turned on or off, only the linearizable side of the move votes. */
 static void demand_majority(const struct vote *vote, struct node_set nodes, const char *deed,
                             const char *truth) {
     struct roles roles;
     if (!claims_roles(vote->claims, vote->node, vote->key, &roles))
         return;
     vote->history->judged[ORACLE_BALLOTS]++;
-    if ((roles.standing.before->linearizable && !has_most(nodes, roles.was, roles.uncounted)) ||
-        (roles.standing.after->linearizable && !has_most(nodes, roles.will, roles.uncounted)))
+    bool was = roles.standing.before->linearizable, will_be = roles.standing.after->linearizable;
+    if (((was || !will_be) && !has_most(nodes, roles.was, roles.uncounted)) ||
+        ((will_be || !was) && !has_most(nodes, roles.will, roles.uncounted)))
         refute(vote, deed, truth);
 }
 
@@ -173,7 +174,7 @@ void ballots_take(struct ballots *ballots, struct claims *claims, uint32_t node,
     if (hit->mark < MARK_BALLOT_PROMISED || hit->mark > MARK_READ_NOT_CALM ||
         !ledger_find_key(&claims->ledger, hit->key, &vote.key))
         return;
-    if (hit->mark == MARK_PROPOSAL_STORED)
+    if (hit->mark == MARK_PROPOSAL_STORED && vote.history->keys[vote.key].has_ballots)
         updates_note_owner(vote.history, vote.key, node, claims_now(claims));
     if (!truth_consensus_holds(vote.history, vote.key))
         return;
