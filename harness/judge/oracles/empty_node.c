@@ -36,7 +36,7 @@ static bool has_had_time_to_refill(const struct placed_request *request, uint32_
 bool empty_node_is_in_sync(const struct placed_request *request, uint32_t node) {
     const struct uptime *uptime = request->history->truth.uptime;
     struct key_replicas own;
-    bool abstains = request->history->keys[request->key].has_ballots &&
+    bool abstains = (request->takes_ballot || request->history->keys[request->key].has_ballots) &&
                     uptime->nodes[node].unholed_since >= request->begun;
     if (!abstains && !empty_node_may_have_to_learn(request->history, node))
         return true;

@@ -6,7 +6,7 @@
  * Each holds once the node says so, and at the latest when it has had the time (uptime.h). A node
  * that has nothing to learn is both informed and in sync.
  *
- *     struct placed_request request = {history, key, begun, &place, owners, readers};
+ *     struct placed_request request = {history, key, begun, &place, owners, readers, false};
  *     if (!empty_node_is_in_sync(&request, node)) ...      // its answer cannot be demanded
  */
 #ifndef DUNLIN_HARNESS_EMPTY_NODE_H
@@ -22,6 +22,7 @@ struct placed_request {
     uint64_t begun;
     const struct key_replicas *place;
     struct node_set owners, readers; /* with those that only coordinate */
+    bool takes_ballot;               /* although its keyspace need not be linearizable */
 };
 
 bool empty_node_may_have_to_learn(const struct history *history, uint32_t node);

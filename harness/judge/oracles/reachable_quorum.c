@@ -16,6 +16,7 @@ struct need {
     uint64_t begun;
     uint32_t node;          /* that was asked */
     struct node_set linked; /* with it */
+    bool takes_ballot;      /* in any keyspace */
     bool is_sure;           /* else everything counts that runs and is not cut off */
     struct key_replicas place;
     struct keyspace_config keyspace; /* that reads go by */
@@ -37,9 +38,13 @@ static bool place_key(struct need *need, uint32_t node) {
     return true;
 }
 
+static bool needs_votes(const struct need *need) {
+    return need->keyspace.linearizable || need->takes_ballot;
+}
+
 static struct placed_request placed(const struct need *need) {
-    return (struct placed_request){need->history, need->key,    need->begun,
-                                   &need->place,  need->owners, need->readers};
+    return (struct placed_request){need->history, need->key,     need->begun,       &need->place,
+                                   need->owners,  need->readers, need->takes_ballot};
 }
 
 static bool is_in_sync(const struct need *need, uint32_t node) {
@@ -52,12 +57,11 @@ static bool is_informed(const struct need *need, uint32_t node, bool writes) {
     return !need->is_sure || empty_node_is_informed(&request, node, writes);
 }
 
-/* A replica of a linearizable key that is being refilled has no vote, even if it is leaving. */
+/* A replica that is being refilled has no vote, even if it is leaving. */
 static struct node_set linked_in_sync(const struct need *need) {
     struct node_set nodes = node_set_common(need->linked, need->owners);
-    struct node_set asked = need->keyspace.linearizable
-                                ? node_set_union(need->readers, need->place.was)
-                                : need->readers;
+    struct node_set asked =
+        needs_votes(need) ? node_set_union(need->readers, need->place.was) : need->readers;
     for (uint32_t node = 0; node_set_next(nodes, &node); node++)
         node_set_put(&nodes, node, !node_set_has(asked, node) || is_in_sync(need, node));
     return nodes;
@@ -100,7 +104,7 @@ static bool can_write(const struct need *need, struct node_set nodes, struct nod
         struct node_set owners = side == 0 ? need->place.was : need->place.will;
         uint64_t w =
             larger_of(larger_of(keyspace->w, keyspace->dw), larger_of(group->w, group->dw));
-        if (is_conditional && keyspace->w_place != QUORUM_LOCAL)
+        if (is_conditional && (need->takes_ballot || keyspace->w_place != QUORUM_LOCAL))
             w = larger_of(w, most_of(node_set_count(owners)));
         if (!has(need, nodes, owners, w, keyspace->w_place, fallbacks) ||
             !has(need, nodes, owners, larger_of(keyspace->pw, group->pw), QUORUM_ANYWHERE,
@@ -141,7 +145,7 @@ static bool can_update(const struct need *need, bool is_conditional) {
     struct node_set in_sync = linked_in_sync(need);
     return node_set_includes(in_sync, node_set_common(need->readers, need->linked)) &&
            hears_enough(need, in_sync, 0) &&
-           can_write(need, need->keyspace.linearizable ? in_sync : need->linked,
+           can_write(need, needs_votes(need) ? in_sync : need->linked,
                      is_conditional ? (struct node_set){0} : fallbacks_of(need), is_conditional);
 }
 
@@ -211,21 +215,21 @@ static bool is_met_by_all(struct need *need, const struct ended_request *request
     return !is_changing || node_set_includes(need->linked, members);
 }
 
-/* A new map makes a request for a linearizable key begin again, once its node has fetched the map.
+/* A new map makes a request with a ballot begin again, once its node has fetched the map.
  * Each of these three parts may take as long as a request, and so use up its whole timeout. */
 static bool is_overtaken_by_map(const struct need *need, uint32_t node, uint64_t took) {
     enum { PARTS = 3 };
     const struct node_uptime *record = &need->uptime->nodes[node];
-    return need->keyspace.linearizable && record->replanned_at >= need->begun &&
+    return needs_votes(need) && record->replanned_at >= need->begun &&
            took >= record->config->request_timeout.nanoseconds &&
            !obstacles_allow_attempts(need->history->scenario, node, record->config, PARTS);
 }
 
 /* Where the scenario's own settings or an overloaded disk leave a request too little time, only an
- * early failure is to blame. While a move changes a linearizable key's owner, the time that counts
+ * early failure is to blame. While a move changes the owner of a key with ballots, the time that counts
  * is the former owner's turn: after it, the two compete. */
 static bool may_have_timed_out(const struct need *need, struct node_set parties, uint64_t took) {
-    uint64_t parts = need->keyspace.linearizable && need->place.moves ? 8 : 2;
+    uint64_t parts = needs_votes(need) && need->place.moves ? 8 : 2;
     bool is_late = false, is_overtaken = false;
     if (need->keyspace.sloppy && !node_set_includes(need->linked, parties))
         parties = need->linked;
@@ -259,6 +263,7 @@ enum quorum_reach quorum_reach_of(const struct history *history,
                         .key = request->key,
                         .begun = request->begun,
                         .node = request->node,
+                        .takes_ballot = request->is_conditional && truth_has_ballots(&history->truth),
                         .linked = uptime_within_reach(uptime, request->node, request->begun)};
     if (!node_set_has(uptime_within_reach(uptime, uptime->node_count + request->client, need.begun),
                       need.node) ||
