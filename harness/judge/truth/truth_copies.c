@@ -320,7 +320,8 @@ bool truth_may_have_deleted(const struct history *history, uint32_t id) {
     return write->deletes && write->outcome != WRITE_NOT_WRITTEN &&
            (write->outcome == WRITE_ACKNOWLEDGED || !key->is_followed ||
             history->truth.has_met_liar || key->buried_at >= write->begun ||
-            history->keys[write->key].has_ballots);
+            history->keys[write->key].has_ballots ||
+            (write->is_update && truth_has_ballots(&history->truth)));
 }
 
 bool truth_was_stored(const struct history *history, uint32_t id) {
