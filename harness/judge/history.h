@@ -148,7 +148,13 @@ struct key_record {
     bool has_blind_write;
     bool has_updates; /* or deadlines */
     bool has_ballots; /* its keyspace is linearizable at some time of the run */
+    bool is_collection; /* its clients spell each value as the element of a hash or a set */
 };
+
+/* Whether an increment may store the key's value anew, with its sum, and so leave no share. */
+static inline bool key_is_rewritten(const struct key_record *key) {
+    return key->has_ballots || key->is_collection;
+}
 
 /* What one client last did to one key; a direct-mapped table, so an entry may have made room for
  * another. */

@@ -104,7 +104,7 @@ bool shown_of_value(const struct history *history, uint32_t key, struct bytes va
 
 bool is_plain_counter(const struct history *history, uint32_t key, struct bytes value) {
     struct shown shown;
-    return history->keys[key].has_ballots && shown_of_value(history, key, value, &shown) &&
+    return key_is_rewritten(&history->keys[key]) && shown_of_value(history, key, value, &shown) &&
            shown.write == 0;
 }
 
@@ -130,7 +130,7 @@ void oracle_check_shown(struct history *history, const struct read_record *read,
                         const struct shown *shown, struct instant now) {
     const struct updates *updates = history->updates;
     if (updates == NULL || !truth_follows_stores(&history->truth) ||
-        history->keys[read->key].has_ballots)
+        key_is_rewritten(&history->keys[read->key]))
         return;
     const struct generation *source = find_source(&updates->generations, read->key, shown->write);
     uint64_t clock =

@@ -29,6 +29,11 @@ static enum client_action action_of(const struct write_request *request) {
     return request->deletes ? ACTION_DELETE : ACTION_PUT;
 }
 
+/* Of a collection. Only a set is removed by a plain DEL. */
+static bool is_spelled_as_update(const struct history *history, enum client_action action) {
+    return action != ACTION_REMOVE || history->scenario->spelling != SPELLING_SETS;
+}
+
 static uint32_t add_write(struct history *history, const struct write_request *request,
                           const struct id_set *seen, struct instant now) {
     CHECK(request->key < history->key_count);
@@ -43,7 +48,8 @@ static uint32_t add_write(struct history *history, const struct write_request *r
     enum client_action action = action_of(request);
     uint32_t *last = action_is(action, ACTION_MINTS) ? &key->last_write : &key->last_update;
     bool is_update = action_is(action, ACTION_ADDS | ACTION_DATES | ACTION_CONDITIONAL) ||
-                     (key->has_ballots && request->blind);
+                     (key->has_ballots && request->blind) ||
+                     (key->is_collection && is_spelled_as_update(history, action));
     history->writes[id] = (struct write_record){.begun = now.nanoseconds,
                                                 .completed = UINT64_MAX,
                                                 .ended = UINT64_MAX,

@@ -270,8 +270,28 @@ bool scenario_is_always_linearizable(const struct scenario *scenario, struct byt
     return is_linearizable;
 }
 
+static bool stores_string(enum client_action action) {
+    return action == ACTION_PUT || action == ACTION_MERGE;
+}
+
+/* DSET has no other spelling. */
+static bool may_hold_string(const struct scenario *scenario, struct bytes key) {
+    struct key_name name = full_key_split(key);
+    bool may = false;
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        const struct client_group *group = &scenario->groups[i];
+        for (enum client_action action = 0; action < ACTION_FIRST_OF_TYPES; action++)
+            may |= group->mix[action] != 0 && stores_string(action) &&
+                   bytes_start_with(name.name, bytes_of_text(group->key_prefix));
+    }
+    for (uint32_t i = 0; i < scenario->operation_count && !may; i++)
+        may = stores_string(scenario->operations[i].action);
+    return may;
+}
+
 enum spelling scenario_spelling_of(const struct scenario *scenario, struct bytes key) {
-    if (scenario->spelling <= SPELLING_SCRIPTS || scenario_is_always_linearizable(scenario, key))
+    if (scenario->spelling <= SPELLING_SCRIPTS || scenario_is_always_linearizable(scenario, key) ||
+        !(scenario_has_old_program(scenario) || may_hold_string(scenario, key)))
         return scenario->spelling;
     return SPELLING_SCRIPTS;
 }

@@ -151,8 +151,8 @@ static void doubt_spelling(const struct scenario *scenario, struct buffer *to) {
         if (group->program.words == NULL &&
             spelling_of_group(scenario, group) != scenario->spelling)
             append_format(to,
-                          "clients[%u]: uses strings, because the cluster would refuse hashes and "
-                          "sets under its keys: they need a keyspace with linearizable: true\n",
+                          "clients[%u]: uses strings, because DSET or the old program would meet "
+                          "its hashes and sets: leave those out, or set linearizable: true\n",
                           i);
     }
 }

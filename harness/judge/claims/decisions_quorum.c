@@ -393,7 +393,7 @@ static void demand_query(const struct matter *matter, struct dot dot) {
     const struct version *minted =
         ledger_version(&matter->decisions->claims->ledger, matter->key, dot);
     if (minted == NULL || minted->deletes || minted->write == 0 ||
-        history->keys[matter->key].has_ballots)
+        key_is_rewritten(&history->keys[matter->key]))
         return;
     const struct write_record *write = &history->writes[minted->write];
     if (write->action != ACTION_SET || history->keys[matter->key].queried_at > write->begun ||

@@ -58,7 +58,7 @@ void destroyed_settle(struct ledger *ledger, uint32_t number, uint64_t now) {
         if (change->destroyed_at == 0 || version_has_ended(change->version))
             since = change->steps != NULL ? now : change->version->minted_at;
     }
-    if (history->keys[number].has_ballots)
+    if (key_is_rewritten(&history->keys[number]))
         note_increments(history, number, since, now);
 }
 
@@ -70,7 +70,7 @@ void destroyed_note_known(struct ledger *ledger, struct change *change, const st
         is_back |= copy->siblings.items[i].version->minted_at < change->destroyed_at;
     if (!is_back)
         return;
-    for (uint32_t id = key->has_ballots ? key->last_update : 0; id != 0;
+    for (uint32_t id = key_is_rewritten(key) ? key->last_update : 0; id != 0;
          id = history->writes[id].previous) {
         struct write_record *update = &history->writes[id];
         if (update->lost_at == change->destroyed_at && update->begun <= change->version->minted_at)

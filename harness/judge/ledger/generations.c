@@ -141,7 +141,7 @@ static void check_written_deadline(const struct reading *reading,
     const struct write_record *write = &reading->history->writes[generation->write];
     uint64_t deadline = generation->written_deadline;
     bool keeps = write->action == ACTION_KEEPTTL;
-    if (reading->history->keys[generation->key].has_ballots ||
+    if (key_is_rewritten(&reading->history->keys[generation->key]) ||
         updates_deadline_fits(reading->history, write, deadline, reading->now.nanoseconds) ||
         (keeps && has_had(&reading->generations->keys[generation->key], deadline)))
         return;

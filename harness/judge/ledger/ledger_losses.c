@@ -46,7 +46,7 @@ static void add_change(struct ledger *ledger, struct change change) {
     write->lost_at = 0;
     /* Consensus stores a value again in rounds that may fail. */
     if (action_is(write->action, ACTION_VALUE) &&
-        (write->stamp == 0 || !ledger->history->keys[write->key].has_ballots))
+        (write->stamp == 0 || !key_is_rewritten(&ledger->history->keys[write->key])))
         write->stamp = change.version->at.value;
 }
 

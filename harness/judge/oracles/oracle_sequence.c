@@ -8,6 +8,8 @@
  *                                             until one of the above has certainly come after it
  *     a read, or a failed comparison          is left out
  *     the value that the key ends with        is read last, if a conditional write has made it
+ *
+ * Every write of an element of a hash or a set is conditional, and so is every increment there.
  */
 #include "harness/judge/oracles/oracle_commands.h"
 #include "harness/judge/oracles/oracle_updates.h"
@@ -32,8 +34,13 @@ static uint32_t id_of(const struct sequence *sequence, const struct write_record
     return (uint32_t)(write - sequence->history->writes);
 }
 
+static bool is_collection(const struct sequence *sequence) {
+    return sequence->history->keys[sequence->key].is_collection;
+}
+
 static bool takes_ballot(const struct sequence *sequence, const struct write_record *write) {
-    return write->begun >= sequence->span.from && action_is(write->action, ACTION_CONDITIONAL);
+    unsigned traits = ACTION_CONDITIONAL | (is_collection(sequence) ? ACTION_VALUE | ACTION_ADDS : 0);
+    return write->begun >= sequence->span.from && action_is(write->action, traits);
 }
 
 static bool is_binding_delete(const struct sequence *sequence, const struct write_record *write) {
@@ -52,16 +59,17 @@ static bool may_take_effect_twice(const struct sequence *sequence,
 
 /* --- what each write has found and left ------------------------------------------------------- */
 
-/* Increments take no ballot, so a number is known only by the write that it began with. */
+/* The increments of a string take no ballot, so its number is known only by its first write. */
 static void loosen_need(const struct sequence *sequence, struct ordered_command *command) {
     const struct write_record *source = &sequence->history->writes[command->found.write];
     if (command->need != NEEDS_VALUE || !command->found.exists)
         return;
-    command->found.sum = 0;
+    bool is_sum_known = is_collection(sequence) && command->found.is_number;
+    command->found.sum = is_sum_known ? command->found.sum : 0;
     /* The search lets a comparison in doubt meet only a value that it has placed. */
     bool is_placed = command->until != ORDER_IN_DOUBT ||
                      (takes_ballot(sequence, source) && source->completed < sequence->span.until);
-    if (command->found.write == 0 || !is_placed || may_take_effect_twice(sequence, source)) {
+    if ((command->found.write == 0 && !is_sum_known) || !is_placed || may_take_effect_twice(sequence, source)) {
         command->need = NEEDS_PRESENCE;
         command->found = (struct shown){0};
     }
@@ -100,6 +108,11 @@ static void add_doubt(struct sequence *sequence, const struct write_record *writ
     }
 }
 
+/* It counts as in doubt, and later sums may include it. */
+static bool is_early_sum(const struct sequence *sequence, const struct write_record *write) {
+    return is_collection(sequence) && action_is(write->action, ACTION_ADDS);
+}
+
 static void add_write(struct sequence *sequence, const struct logged_operation *operation) {
     const struct write_record *write = &sequence->history->writes[operation->write];
     struct ordered_command command;
@@ -109,7 +122,7 @@ static void add_write(struct sequence *sequence, const struct logged_operation *
         return;
     /* That no value outlives its deadline is for `expiry` to say. */
     command.expiry.by = UINT64_MAX;
-    if (takes_ballot(sequence, write)) {
+    if (takes_ballot(sequence, write) || is_early_sum(sequence, write)) {
         command.need = command.need == NEEDS_NO_CHANGE ? NEEDS_NOTHING : command.need;
         loosen_need(sequence, &command);
         *LIST_ADD(&sequence->commands) = command;
@@ -152,6 +165,7 @@ static void add_final_value(struct sequence *sequence, struct instant now) {
     const struct history *history = sequence->history;
     uint32_t id = history->keys[sequence->key].final_write, last = history->log->moment_count;
     if (id == 0 || sequence->span.until != UINT64_MAX ||
+        action_is(history->writes[id].action, ACTION_NUMBER) ||
         !takes_ballot(sequence, &history->writes[id]))
         return;
     *LIST_ADD(&sequence->commands) =
@@ -222,7 +236,8 @@ void oracle_check_sequences(struct history *history, struct instant now) {
     struct clock_bounds *clocks = clock_bounds_create(history);
     struct sequence sequence = {.history = history, .clocks = clocks};
     for (uint32_t key = 0, first = 0; key < history->key_count; first = by_key.ends[key++]) {
-        if (!history->keys[key].has_updates || is_left_to_linearizability(history, key))
+        if (!(history->keys[key].has_updates || history->keys[key].is_collection) ||
+            is_left_to_linearizability(history, key))
             continue;
         sequence.key = key;
         for (uint64_t from = 0; truth_consensus_sequence_span(history, key, from, &sequence.span);

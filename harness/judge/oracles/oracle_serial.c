@@ -117,7 +117,7 @@ void oracle_serial_end(struct history *history, uint32_t id, const struct write_
         note_break(history, write, series);
     /* A value may come and go within one round of consensus, and is then never stored. */
     if (write->action == ACTION_SETNX && write->is_declined &&
-        !history->keys[write->key].has_ballots && history->keys[write->key].last_delete == 0)
+        !key_is_rewritten(&history->keys[write->key]) && history->keys[write->key].last_delete == 0)
         check_denial(history, id, now);
     if (write->outcome != WRITE_ACKNOWLEDGED)
         return;

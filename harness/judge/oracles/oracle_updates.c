@@ -309,7 +309,7 @@ static void count_shares(struct history *history, const struct ledger *ledger, u
 /* A linearizable key has no shares, and `linearizability` judges its updates. */
 static bool is_audited(const struct history *history, uint32_t key) {
     return history->updates != NULL && truth_follows_stores(&history->truth) &&
-           !history->keys[key].has_ballots;
+           !key_is_rewritten(&history->keys[key]);
 }
 
 void oracle_check_updates(struct history *history, const struct ledger *ledger, uint32_t key,
@@ -340,7 +340,7 @@ void oracle_check_backed_up_updates(struct history *history, uint32_t key,
 
 /* The ledger ties no copies to their increments, so it cannot tell which of them a loss excuses. */
 static bool has_only_lasting_updates(const struct history *history, uint32_t key) {
-    return history->keys[key].has_ballots && truth_consensus_holds(history, key) &&
+    return key_is_rewritten(&history->keys[key]) && truth_consensus_holds(history, key) &&
            truth_follows_stores(&history->truth) && history->keys[key].last_write == 0 &&
            truth_last_loss(history) == 0 && !truth_key_has_lost(history, key, WHOLE_RUN);
 }

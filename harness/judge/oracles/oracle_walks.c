@@ -118,7 +118,7 @@ void walk_end(struct history *history, const struct walk_record *walk, struct in
 static bool has_expired(struct history *history, uint32_t key, uint64_t clock,
                         const uint32_t replacing[2]) {
     if (history->updates == NULL || !truth_follows_stores(&history->truth) ||
-        history->keys[key].has_ballots)
+        key_is_rewritten(&history->keys[key]))
         return false;
     const struct key_generations *of_key = &history->updates->generations.keys[key];
     for (uint32_t i = 0; i < of_key->all.count; i++) {

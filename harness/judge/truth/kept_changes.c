@@ -49,7 +49,7 @@ static int by_beginning(const void *left, const void *right) {
 static uint64_t replaces_by(const struct history *history, const struct write_record *write) {
     if (!write->blind || write->lost_at != 0)
         return UINT64_MAX;
-    if (write->stamp != 0 && !history->keys[write->key].has_ballots)
+    if (write->stamp != 0 && !key_is_rewritten(&history->keys[write->key]))
         return write->ended;
     return earlier_of(write->completed, write->visible);
 }
