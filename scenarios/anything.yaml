@@ -258,9 +258,11 @@ clients:
                  keepttl: {between: 0..2}, getex: {between: 0..3}, getpersist: {between: 0..1},
                  remove: {between: 0..1}, get: 4, pttl: 1}
               - {setnx: 6, getdel: {between: 0..2}, get: 1}
+              - {setnx: 3, cas: {between: 0..4}, delifeq: 2, remove: {between: 0..3}, get: 1}
+              - {set: 1, setxx: 4, remove: 2, getset: {between: 0..1}, get: 1}
               - {get: 3, read: 1, pttl: 1, put: 1, delete: 1, set: 1, reset: 2, remove: 1, incr: 4,
                  decr: 1, expire: 2, persist: 1, setnx: 1, setxx: 1, getset: 1, getdel: 1, multi: 2,
-                 batch: 1, keepttl: 1, getex: 1, getpersist: 1}
+                 batch: 1, keepttl: 1, getex: 1, getpersist: 1, cas: 1, delifeq: 1}
     weights: [3, 2]
   - one_of:
       - ~
@@ -337,9 +339,10 @@ clients:
           one_of:
             - {application: cart, mix: {one_of: [~, {get: 1, set: 1}]}}
             - {application: rate_limit, limit: 5, window: 1s, ttl: {one_of: [~, 2s]}}
-            - {application: lock, ttl: {between: 50ms..2s}}
+            - {application: lock, ttl: {between: 50ms..2s}, release: {one_of: [~, delifeq]}}
             - {application: session, ttl: {between: 50ms..5s}}
-    weights: [9, 1]
+          weights: [1, 1, 3, 1]
+    weights: [5, 1]
   - one_of:
       - ~
       - {name: batches, count: 2, node: any, rate: {between: 5..30}, retries: {between: 0..2},

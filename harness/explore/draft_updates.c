@@ -25,9 +25,10 @@ const char *draft_update_for(const struct draft *draft, const char *action, uint
     static const char *const SESSION[] = {
         "set",   "set",   "set",   "set",    "expire", "expire",  "expire", "persist",
         "setnx", "setnx", "setxx", "getset", "put",    "keepttl", "getex",  "getpersist"};
-    static const char *const ERASING[] = {"remove", "remove", "getdel", "expire"};
+    static const char *const ERASING[] = {"remove", "remove", "remove", "getdel", "delifeq", "expire"};
     static const char *const LOOKING[] = {"get", "get", "get", "pttl", "read"};
-    static const char *const CONDITIONAL[] = {"setnx", "setnx", "setnx", "setxx", "getset"};
+    static const char *const CONDITIONAL[] = {"setnx", "setnx", "setnx", "setxx",
+                                              "setxx", "getset", "cas"};
     static const char *const COMPARING[] = {"cas", "cas", "watch", "delifeq", "incr"};
     if (strcmp(action, "set") == 0 && draft_wants(draft, THEME_CONSENSUS) && draft_one_in(draft, 2))
         return pick(draft, COMPARING, sizeof COMPARING);
@@ -64,8 +65,8 @@ void draft_add_terms(const struct draft *draft, struct tree *operation) {
 }
 
 void draft_spelling(const struct draft *draft) {
-    if (draft_wants(draft, THEME_CONSENSUS))
+    if (draft_wants(draft, THEME_CONSENSUS | THEME_CONDITIONS))
         draft_set(draft, draft->tree, "spelling", "~|~|~|~|scripts|hashes|sets|sorted_sets");
     else if (draft->has_updates)
-        draft_set(draft, draft->tree, "spelling", "~|~|~|~|~|~|~|scripts");
+        draft_set(draft, draft->tree, "spelling", "~|~|~|~|~|~|~|~|~|~|scripts|hashes");
 }

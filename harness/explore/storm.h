@@ -24,7 +24,7 @@
 
 /* Modes, kinds of faults and commands are numbered together, in this order. */
 enum {
-    STORM_MODE_COUNT = 22,
+    STORM_MODE_COUNT = 23,
     STORM_FIRST_FAULT = STORM_MODE_COUNT,
     STORM_FIRST_COMMAND = STORM_FIRST_FAULT + (int)FAULT_KINDS,
     STORM_CHOICES = STORM_FIRST_COMMAND + (int)ACTION_COUNT,

@@ -14,10 +14,9 @@ static bool is_causal(enum client_action command) {
             !action_is(command, ACTION_BLIND));
 }
 
-/* Only linearizable keyspaces compare values, and only the others take contexts. */
+/* Only linearizable keyspaces offer WATCH, and only the others take contexts. */
 static bool suits_keyspace(const struct draft *draft, enum client_action command) {
-    return draft_wants(draft, THEME_CONSENSUS) ? !is_causal(command)
-                                               : !action_is(command, ACTION_COMPARES);
+    return draft_wants(draft, THEME_CONSENSUS) ? !is_causal(command) : command != ACTION_WATCH;
 }
 
 /* Several oracles judge only keys that are written in one way. */
@@ -32,13 +31,15 @@ static bool goes_with(enum client_action write, enum client_action other) {
 
 /* It must be able to create a key. Most guarantees are about SET and DSET, so they come often. */
 static enum client_action draw_main_write(const struct draft *draft) {
-    if (!draft_wants(draft, THEME_CONSENSUS) && !draft_one_in(draft, 3))
+    bool is_conditional = draft_wants(draft, THEME_CONDITIONS);
+    if (!draft_wants(draft, THEME_CONSENSUS) && !is_conditional && !draft_one_in(draft, 3))
         return !draft_wants(draft, THEME_STRICT) && draft_one_in(draft, 2) ? ACTION_PUT
                                                                            : ACTION_SET;
     for (;;) {
         enum client_action write = any_command(draft);
         if (action_is(write, ACTION_VALUE | ACTION_ADDS) && write != ACTION_MERGE &&
-            write != ACTION_SETXX && suits_keyspace(draft, write))
+            write != ACTION_SETXX && suits_keyspace(draft, write) &&
+            (!is_conditional || action_is(write, ACTION_CONDITIONAL)))
             return write;
     }
 }
@@ -97,7 +98,8 @@ void storm_add_load(const struct storm *storm, struct tree *mix) {
                 {"60", "zipf"}, {"80", NULL}, {"200", "fresh"}};
     const struct draft *draft = &storm->draft;
     const struct tree *groups = tree_find(draft->tree, "clients");
-    bool races = draft_wants(draft, THEME_STRICT | THEME_CONSENSUS) && draft_one_in(draft, 2);
+    bool races = draft_wants(draft, THEME_STRICT | THEME_CONSENSUS | THEME_CONDITIONS) &&
+                 draft_one_in(draft, 2);
     uint32_t keys = draft_below(draft, races ? 2 : sizeof KEYS / sizeof KEYS[0]);
     uint32_t operations = storm_between(storm, OPERATIONS_MIN, OPERATIONS_MAX) / groups->count;
     bool expires = draft_one_in(draft, draft->has_updates ? 3 : 8);

@@ -87,11 +87,13 @@ const struct theme THEMES[] = {
                    "[partition:A write:A write:B ] look merge|erase look",
                    "write [" AWAY ":A write|write|bulk merge|- ] look|- wait|- any:B look"}},
 
-    /* Conditional writes. */
+    /* Conditional writes, and their races with DEL. */
     {.percent = 12, .traits = THEME_UPDATES | THEME_CONDITIONS,
-     .flow = "{mix: {setnx: 1}}|{mix: {setnx: 6, setxx: 1, getset: 1, getdel: 1, get: 1}}",
+     .flow = "{mix: {setnx: 1}}|{mix: {setnx: 6, setxx: 1, getset: 1, getdel: 1, get: 1}}|"
+             "{mix: {setnx: 3, cas: 2, delifeq: 1, remove: 2}, keys: 3}|"
+             "{mix: {set: 1, setxx: 4, remove: 2}, keys: 3}",
      .audits = "setnx|setnx|setnx|setxx|getset|getdel",
-     .marks = "update_|forward_hedged",
+     .marks = "ballot_|proposal_|update_|forward_hedged",
      .steps = "audit write:A +write:B"},
 
     /* Linearizable keys, whose owners compete and lose what they have promised. */

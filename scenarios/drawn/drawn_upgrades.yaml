@@ -39,7 +39,10 @@ clients:
     key_prefix: {one_of: [u, u, k]}
     keys: {between: 2..30}
     ttl: {one_of: [~, 50ms..2s, 1h]}
-    mix: {incr: 5, reset: 1, expire: 2, setnx: 1, multi: 1, remove: 1, get: 3, pttl: 1}
+    mix:
+      one_of:
+        - {incr: 5, reset: 1, expire: 2, setnx: 1, multi: 1, remove: 1, get: 3, pttl: 1}
+        - {setnx: 3, setxx: 2, cas: 2, getdel: 1, remove: 2, get: 1}
   - name: walker
     node: any
     rate: 3

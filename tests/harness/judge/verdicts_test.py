@@ -57,7 +57,8 @@ expect: {objectives: [{within: 250ms, at_least: 90%}]}"""
     def test_what_is_not_as_it_seems_gets_a_warning(self):
         for text, warning in (
                 (REGIONS, "no link from us to eu"),
-                ("spelling: hashes", "would refuse hashes"),
+                ("spelling: hashes\ncluster: {node_settings: [{nodes: n1, old_program: true}]}",
+                 "uses strings"),
                 ("cluster: {keyspaces: [{name: locks, prefix: 'cas:'}]}", "no client uses.*cas:"),
                 ("faults: [{at: 1s, kind: disk_wipe, nodes: clients}]", "names no node"),
                 ("faults: [{at: 1s, kind: partition, groups: [all, rest]}]", "does nothing")):
