@@ -134,6 +134,24 @@ static bool has_had(const struct key_generations *key, uint64_t deadline) {
     return left > 0;
 }
 
+/* The commands that share a ballot store only their net effect. `id` begins a chain of writes. */
+static bool may_come_from_round(const struct reading *reading, uint32_t id, uint64_t deadline) {
+    const struct history *history = reading->history;
+    for (; id != 0; id = history->writes[id].previous) {
+        const struct write_record *write = &history->writes[id];
+        if (write->is_update && write->ttl != 0 &&
+            (write->outcome == WRITE_UNDER_WAY || write->outcome == WRITE_IN_DOUBT) &&
+            updates_deadline_fits(history, write, deadline, reading->now.nanoseconds))
+            return true;
+    }
+    return false;
+}
+
+static bool may_be_kept(const struct reading *reading, uint32_t key, uint64_t deadline) {
+    return has_had(&reading->generations->keys[key], deadline) ||
+           may_come_from_round(reading, reading->history->keys[key].last_write, deadline);
+}
+
 /* Before the deadline is noted. Which one KEEPTTL must keep is for the model to say. A round of
  * consensus stores a value anew, with the deadline that it has by then. */
 static void check_written_deadline(const struct reading *reading,
@@ -143,7 +161,7 @@ static void check_written_deadline(const struct reading *reading,
     bool keeps = write->action == ACTION_KEEPTTL;
     if (key_is_rewritten(&reading->history->keys[generation->key]) ||
         updates_deadline_fits(reading->history, write, deadline, reading->now.nanoseconds) ||
-        (keeps && has_had(&reading->generations->keys[generation->key], deadline)))
+        (keeps && may_be_kept(reading, generation->key, deadline)))
         return;
     struct buffer what = {0};
     deadline_append(reading->history, deadline, &what);
