@@ -102,6 +102,26 @@ static void a_comparison_in_doubt_may_leave_the_deadline_that_a_later_value_keep
     assert_false(HAS_ORDER(SET(0, 1, 1), lease, keeps_deadline, GET(5, 6, ABSENT)));
 }
 
+static void a_plain_write_explains_nothing_once_it_has_lapsed(void **state) {
+    (void)state;
+    struct ordered_command delete = COMMAND(0, DOUBT, LEAVES(ABSENT));
+    assert_true(HAS_ORDER(delete, CAS(1, 2, ABSENT, 1), CAS(3, 4, ABSENT, 2)));
+    delete.lapses_at = 2;
+    assert_false(HAS_ORDER(delete, CAS(1, 2, ABSENT, 1), CAS(3, 4, ABSENT, 2)));
+    delete.lapses_at = 4;
+    assert_true(HAS_ORDER(delete, CAS(1, 2, ABSENT, 1), CAS(3, 4, ABSENT, 2)));
+    assert_false(
+        HAS_ORDER(delete, CAS(1, 2, ABSENT, 1), CAS(3, 4, ABSENT, 2), CAS(5, 6, ABSENT, 3)));
+}
+
+static void a_lease_in_doubt_takes_only_a_free_key(void **state) {
+    (void)state;
+    struct ordered_command lease =
+        COMMAND(0, DOUBT, FINDS(ABSENT), LEAVES(TEXT(9)), .deadline_effect = SETS_DEADLINE);
+    assert_true(HAS_ORDER(lease, COMMAND(1, 2, .need = NEEDS_PRESENCE), CAS(3, 4, ABSENT, 1)));
+    assert_false(HAS_ORDER(lease, CAS(1, 2, ABSENT, 1), CAS(3, 4, ABSENT, 2)));
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_one_of_two_comparisons_with_one_value_wins),
@@ -111,6 +131,8 @@ int main(void) {
         cmocka_unit_test(a_transaction_runs_only_if_nothing_has_changed_since_its_watch),
         cmocka_unit_test(clearing_a_deadline_is_a_change_only_if_there_is_one),
         cmocka_unit_test(a_comparison_in_doubt_may_leave_the_deadline_that_a_later_value_keeps),
+        cmocka_unit_test(a_plain_write_explains_nothing_once_it_has_lapsed),
+        cmocka_unit_test(a_lease_in_doubt_takes_only_a_free_key),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
