@@ -127,7 +127,8 @@ static void add_write(struct sequence *sequence, const struct logged_operation *
         loosen_need(sequence, &command);
         *LIST_ADD(&sequence->commands) = command;
     } else if (is_binding_delete(sequence, write)) {
-        command.need = write->has_found && write->was_undisturbed ? NEEDS_PRESENCE : NEEDS_NOTHING;
+        /* Its count is exact only among DELs (oracle_model.c). */
+        command.need = NEEDS_NOTHING;
         command.effect = LEAVES_VALUE;
         command.deadline_effect = CLEARS_DEADLINE;
         *LIST_ADD(&sequence->commands) = command;
