@@ -180,6 +180,8 @@ static struct spelled for_script(const struct client *client, struct words words
     uint32_t id = is_second ? client->second_write : client->write;
     const struct write_record *write = &client->history->writes[id];
     bool is_plain = !action_is(write->action, ACTION_ADDS | ACTION_DATES | ACTION_CONDITIONAL);
+    /* Every other increment stays plain, so that scripts meet increments that take no ballot. */
+    is_plain |= (write->action == ACTION_INCR || write->action == ACTION_DECR) && id % 2 == 0;
     if (!write->is_update ||
         (is_plain && !scenario_is_always_linearizable(client->history->scenario, words.items[1])))
         return (struct spelled){0};

@@ -148,12 +148,17 @@ struct key_record {
     bool has_blind_write;
     bool has_updates; /* or deadlines */
     bool has_ballots; /* its keyspace is linearizable at some time of the run */
-    bool is_collection; /* its clients spell each value as the element of a hash or a set */
+    uint8_t spelling; /* enum spelling, of its clients' commands */
 };
 
-/* Whether an increment may store the key's value anew, with its sum, and so leave no share. */
+static inline bool key_is_collection(const struct key_record *key) {
+    return key->spelling > SPELLING_SCRIPTS;
+}
+
+/* Whether an increment or a change of a deadline may take a ballot. The round may then store the
+ * key's value anew, and stores only the net effect of its commands. */
 static inline bool key_is_rewritten(const struct key_record *key) {
-    return key->has_ballots || key->is_collection;
+    return key->has_ballots || key->spelling != SPELLING_COMMANDS;
 }
 
 /* What one client last did to one key; a direct-mapped table, so an entry may have made room for

@@ -49,7 +49,7 @@ static uint32_t add_write(struct history *history, const struct write_request *r
     uint32_t *last = action_is(action, ACTION_MINTS) ? &key->last_write : &key->last_update;
     bool is_update = action_is(action, ACTION_ADDS | ACTION_DATES | ACTION_CONDITIONAL) ||
                      (key->has_ballots && request->blind) ||
-                     (key->is_collection && is_spelled_as_update(history, action));
+                     (key_is_collection(key) && is_spelled_as_update(history, action));
     history->writes[id] = (struct write_record){.begun = now.nanoseconds,
                                                 .completed = UINT64_MAX,
                                                 .ended = UINT64_MAX,

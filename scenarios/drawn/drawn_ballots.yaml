@@ -45,6 +45,7 @@ clients:
         - {setnx: 3, getdel: 2, getset: 1}
         - {set: 1, remove: 2, setxx: 4, get: 1}
         - {setnx: 2, remove: 3, keepttl: 1}
+        - {incr: 4, decr: 1, get: 1}
         - {incr: 4, reset: 1, cas: 1, delifeq: 1, expire: 1, get: 1}
   - one_of:
       - ~

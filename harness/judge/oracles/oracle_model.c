@@ -26,6 +26,9 @@ static bool is_promised(const struct history *history, uint32_t key,
     struct span span = {history->writes[base].begun, now.nanoseconds};
     bool has_met_fallback = record->hinted_at > span.from || record->fallback_asked_at > span.from;
     bool is_below_floor = record->below_floor_at != 0 && record->below_floor_at >= span.from;
+    /* The ledger ties no copies to the increments of such a key. */
+    if (key_is_rewritten(record) && truth_last_loss(history) > span.from)
+        return false;
     return keyspace->r + keyspace->w > keyspace->n && keyspace->r_place != QUORUM_LOCAL &&
            !(keyspace->sloppy && has_met_fallback) && !history->truth.has_met_liar &&
            !truth_key_has_lost(history, key, span) && !is_below_floor &&

@@ -35,7 +35,7 @@ static uint32_t id_of(const struct sequence *sequence, const struct write_record
 }
 
 static bool is_collection(const struct sequence *sequence) {
-    return sequence->history->keys[sequence->key].is_collection;
+    return key_is_collection(&sequence->history->keys[sequence->key]);
 }
 
 static bool takes_ballot(const struct sequence *sequence, const struct write_record *write) {
@@ -237,7 +237,7 @@ void oracle_check_sequences(struct history *history, struct instant now) {
     struct clock_bounds *clocks = clock_bounds_create(history);
     struct sequence sequence = {.history = history, .clocks = clocks};
     for (uint32_t key = 0, first = 0; key < history->key_count; first = by_key.ends[key++]) {
-        if (!(history->keys[key].has_updates || history->keys[key].is_collection) ||
+        if (!(history->keys[key].has_updates || key_is_collection(&history->keys[key])) ||
             is_left_to_linearizability(history, key))
             continue;
         sequence.key = key;

@@ -97,8 +97,7 @@ struct truth_consensus *truth_consensus_create(struct history *history) {
         history_full_key(history, key, &name);
         consensus->keys[key].least_n = least_n_of(scenario, buffer_bytes(&name), all_have_ballots);
         history->keys[key].has_ballots = least_n_of(scenario, buffer_bytes(&name), false) != 0;
-        history->keys[key].is_collection =
-            scenario_spelling_of(scenario, buffer_bytes(&name)) > SPELLING_SCRIPTS;
+        history->keys[key].spelling = (uint8_t)scenario_spelling_of(scenario, buffer_bytes(&name));
         promise(&consensus->keys[key],
                 scenario_keyspace_of(&scenario->cluster, buffer_bytes(&name))->linearizable, 0);
     }

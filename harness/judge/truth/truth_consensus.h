@@ -25,7 +25,7 @@ enum consensus_lapse {
     LAPSE_OVERRULED,     /* A map was forced, files differ, or a node has lied. This never ends. */
 };
 
-/* Sets `has_ballots` and `is_collection` of the keys. Returns null if no key ever takes a ballot. */
+/* Sets `has_ballots` and `spelling` of the keys. Returns null if no key ever takes a ballot. */
 struct truth_consensus *truth_consensus_create(struct history *history);
 void truth_consensus_destroy(struct truth_consensus *consensus);
 
