@@ -49,6 +49,7 @@ struct falsehood {
 struct asked_quorums {
     uint8_t w, dw, pw;
     bool precedes_move; /* the map that names the next owners came later in the same step */
+    uint64_t ballot;    /* of a round on this key that has just ended; 0: none */
 };
 
 /* How a node comes to know a time: by the promises of all members, by a round of a partition's

@@ -86,6 +86,16 @@ static uint32_t check_side(struct claims *claims, struct side *side, struct node
         side->synced = node_set_union(side->synced, version_nodes(version, HINT_SYNCED));
     }
     uint32_t w = quorum_of(side, asked.w, keyspace->w);
+    /* A ballot knows no local quorum. What it only amends keeps its own timestamp. */
+    uint32_t most = min_u32(most_of(node_set_count(side->replicas)), side->most);
+    struct node_set voters = node_set_common(side->synced, logged);
+    bool other_side_votes_alone =
+        !keyspace->linearizable &&
+        (side->roles->standing.before->linearizable || side->roles->standing.after->linearizable);
+    if (asked.ballot == version->at.value && !other_side_votes_alone)
+        demand(claims, side, "dw", most, voters, side->replicas);
+    if (asked.ballot != 0 && keyspace->w_place == QUORUM_LOCAL && node_set_count(voters) >= most)
+        return most;
     bool is_by_centres = asked.w > NODE_REPLICAS_MAX && keyspace->w_place != QUORUM_ANYWHERE;
     bool dw_is_w = asked.dw > NODE_REPLICAS_MAX && keyspace->dw_is_w;
     if (is_by_centres)

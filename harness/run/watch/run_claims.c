@@ -110,11 +110,14 @@ static void take_acknowledgement(struct claims *claims, uint32_t host, const str
                                  const struct mark_hit *hit) {
     const uint8_t *asked = hit->value.data;
     CHECK(hit->value.size == 3);
+    bool ends_round = hit > log->items && hit[-1].mark == MARK_PROPOSAL_CHOSEN &&
+                      bytes_equal(hit[-1].key, hit->key);
     claims_acknowledged(claims, host, hit->key, dot_of(hit),
                         (struct asked_quorums){.w = asked[0],
                                                .dw = asked[1],
                                                .pw = asked[2],
-                                               .precedes_move = precedes_move(log, hit)});
+                                               .precedes_move = precedes_move(log, hit),
+                                               .ballot = ends_round ? hit[-1].number : 0});
 }
 
 static void take_time(struct claims *claims, uint32_t host, const struct mark_hit *hit) {
