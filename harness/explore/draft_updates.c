@@ -25,9 +25,10 @@ const char *draft_update_for(const struct draft *draft, const char *action, uint
     static const char *const SESSION[] = {
         "set",   "set",   "set",   "set",    "expire", "expire",  "expire", "persist",
         "setnx", "setnx", "setxx", "getset", "put",    "keepttl", "getex",  "getpersist"};
-    static const char *const ERASING[] = {"remove", "remove", "remove", "getdel", "delifeq", "expire"};
+    static const char *const ERASING[] = {"remove", "remove",  "remove",
+                                          "getdel", "delifeq", "expire"};
     static const char *const LOOKING[] = {"get", "get", "get", "pttl", "read"};
-    static const char *const CONDITIONAL[] = {"setnx", "setnx", "setnx", "setxx",
+    static const char *const CONDITIONAL[] = {"setnx", "setnx",  "setnx", "setxx",
                                               "setxx", "getset", "cas"};
     static const char *const COMPARING[] = {"cas", "cas", "watch", "delifeq", "incr"};
     if (strcmp(action, "set") == 0 && draft_wants(draft, THEME_CONSENSUS) && draft_one_in(draft, 2))

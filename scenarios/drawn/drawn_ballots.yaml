@@ -10,7 +10,8 @@ cluster:
   keyspace:
     one_of:
       - ~
-      - {n: {between: 2..5}, r: {between: 1..n}, w: {between: 1..n}, sloppy: {one_of: [true, false]}}
+      - {n: {between: 2..5}, r: {between: 1..n}, w: {between: 1..n},
+         sloppy: {one_of: [true, false]}}
       - {n: {east: 1, west: 2}, r: local, w: local}
     weights: [4, 3, 1]
   partitions: {one_of: [1, 2, 8]}
@@ -74,7 +75,8 @@ faults:
           - {kind: partition, groups: [marked, rest]}
   - one_of:
       - ~
-      - {at: {between: 1s..4s}, for: 10ms, kind: disk_wipe, nodes: marked, when: {mark: ballot_promised}}
+      - {at: {between: 1s..4s}, for: 10ms, kind: disk_wipe, nodes: marked,
+         when: {mark: ballot_promised}}
     weights: [2, 1]
   - repeat: 0..2
     of: {at: {between: 500ms..3s}, kind: {one_of: [join, leave, reweigh]}, nodes: random}

@@ -40,7 +40,8 @@ void doubts_lapse(struct doubts *doubts, const struct ordered_command *command,
     enum doubt kind = kind_of(command);
     doubts->lapsed[kind]++;
     for (uint32_t i = 0; i < possible->count; i++)
-        possible->items[i].used[kind] = max_u64(possible->items[i].used[kind], doubts->lapsed[kind]);
+        possible->items[i].used[kind] =
+            max_u64(possible->items[i].used[kind], doubts->lapsed[kind]);
 }
 
 void doubts_deinit(struct doubts *doubts) {

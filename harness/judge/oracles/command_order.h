@@ -47,8 +47,8 @@ struct expiry_times {
 };
 
 struct ordered_command {
-    uint32_t from, until;  /* places among all beginnings and ends; each is taken once */
-    uint32_t lapses_at;    /* A write in doubt has no effect after the end at this place; 0: none. */
+    uint32_t from, until; /* places among all beginnings and ends; each is taken once */
+    uint32_t lapses_at;   /* A write in doubt has no effect after the end at this place; 0: none. */
     uint64_t begun, ended; /* `from` and `until` as times */
     uint32_t client;
     bool watches;

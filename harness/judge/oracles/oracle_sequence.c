@@ -39,7 +39,8 @@ static bool is_collection(const struct sequence *sequence) {
 }
 
 static bool takes_ballot(const struct sequence *sequence, const struct write_record *write) {
-    unsigned traits = ACTION_CONDITIONAL | (is_collection(sequence) ? ACTION_VALUE | ACTION_ADDS : 0);
+    unsigned traits =
+        ACTION_CONDITIONAL | (is_collection(sequence) ? ACTION_VALUE | ACTION_ADDS : 0);
     return write->begun >= sequence->span.from && action_is(write->action, traits);
 }
 
@@ -69,7 +70,8 @@ static void loosen_need(const struct sequence *sequence, struct ordered_command 
     /* The search lets a comparison in doubt meet only a value that it has placed. */
     bool is_placed = command->until != ORDER_IN_DOUBT ||
                      (takes_ballot(sequence, source) && source->completed < sequence->span.until);
-    if ((command->found.write == 0 && !is_sum_known) || !is_placed || may_take_effect_twice(sequence, source)) {
+    if ((command->found.write == 0 && !is_sum_known) || !is_placed ||
+        may_take_effect_twice(sequence, source)) {
         command->need = NEEDS_PRESENCE;
         command->found = (struct shown){0};
     }
@@ -162,12 +164,23 @@ static void set_lapses(struct sequence *sequence) {
     memory_release(next);
 }
 
+/* While a loss is reported no write sees what is left, but the final look at the replicas does. */
+static bool has_lost_write(const struct sequence *sequence) {
+    for (uint32_t i = 0; i < sequence->commands.count; i++) {
+        const struct ordered_command *command = &sequence->commands.items[i];
+        if (command->until != ORDER_IN_DOUBT &&
+            history_is_excused(sequence->history, id_of(sequence, write_of(sequence, command))))
+            return true;
+    }
+    return false;
+}
+
 static void add_final_value(struct sequence *sequence, struct instant now) {
     const struct history *history = sequence->history;
     uint32_t id = history->keys[sequence->key].final_write, last = history->log->moment_count;
     if (id == 0 || sequence->span.until != UINT64_MAX ||
         action_is(history->writes[id].action, ACTION_NUMBER) ||
-        !takes_ballot(sequence, &history->writes[id]))
+        !takes_ballot(sequence, &history->writes[id]) || has_lost_write(sequence))
         return;
     *LIST_ADD(&sequence->commands) =
         (struct ordered_command){.from = last,

@@ -263,7 +263,8 @@ enum quorum_reach quorum_reach_of(const struct history *history,
                         .key = request->key,
                         .begun = request->begun,
                         .node = request->node,
-                        .takes_ballot = request->is_conditional && truth_has_ballots(&history->truth),
+                        .takes_ballot =
+                            request->is_conditional && truth_has_ballots(&history->truth),
                         .linked = uptime_within_reach(uptime, request->node, request->begun)};
     if (!node_set_has(uptime_within_reach(uptime, uptime->node_count + request->client, need.begun),
                       need.node) ||
