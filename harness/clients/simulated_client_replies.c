@@ -216,12 +216,24 @@ void client_fail_write(struct client *client, uint32_t id, struct bytes error) {
     note_failure(client, client->history->writes[id].begun, id, error);
 }
 
+/* Unlike a DEL, that leaves no tombstone on an ordinary key. */
+static bool has_removed_no_element(const struct history *history,
+                                   const struct write_record *write) {
+    const struct key_record *key = &history->keys[write->key];
+    return write->action == ACTION_REMOVE && write->is_update && !write->has_found &&
+           key_is_collection(key) && history->scenario->spelling != SPELLING_SETS;
+}
+
 static void take_write(struct client *client, struct bytes reply, bool *failed) {
     *failed = reply.data[0] == '-';
     (void)snprintf(client->answer, sizeof client->answer, "ok");
-    client->history->writes[client->write].has_found = reply_begins_with(reply, ":1");
+    struct write_record *write = &client->history->writes[client->write];
+    write->has_found = reply_begins_with(reply, ":1");
     if (*failed)
         client_fail_write(client, client->write, sentence_of(reply));
+    else if (has_removed_no_element(client->history, write))
+        history_answer_write(client->history, client->write,
+                             &(struct write_answer){.is_declined = true}, client_now(client));
     else
         history_end_write(client->history, client->write, WRITE_ACKNOWLEDGED, client_now(client));
     if (client->action == ACTION_REMOVE && !*failed) {

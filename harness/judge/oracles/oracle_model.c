@@ -189,6 +189,8 @@ static struct write_answer answer_of_redis(const struct history *history,
     if (action == ACTION_CAS || action == ACTION_DELIFEQ)
         return (struct write_answer){.is_declined =
                                          !value->exists || !shown_equals(value, &write->expected)};
+    if (action == ACTION_REMOVE)
+        return (struct write_answer){.is_declined = write->is_declined && !value->exists};
     if (action == ACTION_WATCH)
         return (struct write_answer){.is_declined = write->is_declined};
     if (action == ACTION_KEEPTTL || !action_is(action, ACTION_CONDITIONAL | ACTION_DATES))
