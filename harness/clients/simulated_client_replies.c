@@ -66,8 +66,11 @@ static bool says_siblings(struct bytes reply) {
 
 /* The keyspace may have got fewer replicas than the client names, or not offer what it asks. */
 static bool wishes_too_much(struct bytes reply) {
+    static const char SCRIPTS_ARE_OFF[] = "`scripts` is off";
     return reply_begins_with(reply, "-ERR the option") ||
            reply_begins_with(reply, "-UNSUPPORTED WATCH is not offered") ||
+           (reply_begins_with(reply, "-UNSUPPORTED EVAL") &&
+            memmem(reply.data, reply.size, SCRIPTS_ARE_OFF, sizeof SCRIPTS_ARE_OFF - 1) != NULL) ||
            reply_begins_with(reply, "-REFUSED nothing was read: the keyspace is linearizable");
 }
 
