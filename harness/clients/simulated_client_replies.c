@@ -271,12 +271,17 @@ bool client_take_reply(struct client *client, struct bytes reply, struct effects
     }
     if (client->phase == CLIENT_READING && --client->replies_due > 0 && reply.data[0] != '-')
         return false; /* WATCH has its answer */
+    /* A transaction may still fail in its last reply. */
+    if (client->phase != CLIENT_READING && client->action >= ACTION_FIRST_OF_TYPES) {
+        bool has_ended = client_take_update(client, reply, failed);
+        if (has_ended && !*failed)
+            note_success(client);
+        return has_ended;
+    }
     if (reply.data[0] != '-')
         note_success(client);
     if (client->phase == CLIENT_READING)
         return take_read(client, reply, effects, failed);
-    if (client->action >= ACTION_FIRST_OF_TYPES)
-        return client_take_update(client, reply, failed);
     take_write(client, reply, failed);
     return true;
 }
