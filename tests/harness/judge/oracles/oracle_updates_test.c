@@ -215,11 +215,43 @@ static void half_a_transaction_is_noticed(void **state) {
     assert_oracle_speaks(&bench.recorded, ORACLE_UPDATES);
 }
 
+static void answer_delete(uint32_t id, bool has_found) {
+    bench.history->writes[id].has_found = has_found;
+    answer(id, (struct write_answer){0});
+}
+
+static void race_deletes(bool first_finds, bool second_finds) {
+    increment(1, 1, 1);
+    pass(10);
+    uint32_t first = ask(ACTION_REMOVE, 0, 0);
+    uint32_t second = ask_for((struct write_request){.action = ACTION_REMOVE, .client = 1});
+    answer_delete(first, first_finds);
+    answer_delete(second, second_finds);
+}
+
+static void one_of_two_deletes_counts_the_value(void **state) {
+    (void)state;
+    race_deletes(false, true);
+    assert_oracle_silent(&bench.recorded);
+}
+
+static void two_deletes_do_not_both_count_one_value(void **state) {
+    (void)state;
+    race_deletes(true, true);
+    assert_oracle_speaks(&bench.recorded, ORACLE_REDIS_MODEL);
+}
+
+static void two_deletes_do_not_both_miss_a_value(void **state) {
+    (void)state;
+    race_deletes(false, false);
+    assert_oracle_speaks(&bench.recorded, ORACLE_REDIS_MODEL);
+}
+
 static void a_deleted_counter_stays_away(void **state) {
     (void)state;
     increment(1, 1, 1);
     pass(10);
-    answer(ask(ACTION_REMOVE, 0, 0), (struct write_answer){0});
+    answer_delete(ask(ACTION_REMOVE, 0, 0), true);
     finish();
     assert_oracle_speaks(&bench.recorded, ORACLE_WRITE_ORDER);
 }
@@ -230,7 +262,7 @@ static void a_counter_that_has_become_a_hidden_tombstone_is_gone(void **state) {
     pass(10);
     uint32_t id = ask(ACTION_REMOVE, 0, 0);
     store_everywhere((struct sibling){.flags = SIBLING_TOMBSTONE | SIBLING_OVERTAKEN});
-    answer(id, (struct write_answer){0});
+    answer_delete(id, true);
     finish();
     assert_oracle_silent(&bench.recorded);
 }
@@ -419,6 +451,9 @@ int main(void) {
         TEST(a_base_is_the_sum_of_the_shares_that_it_covers),
         TEST(an_increment_that_a_base_covers_and_lacks_is_lost),
         TEST(half_a_transaction_is_noticed),
+        TEST(one_of_two_deletes_counts_the_value),
+        TEST(two_deletes_do_not_both_count_one_value),
+        TEST(two_deletes_do_not_both_miss_a_value),
         TEST(a_deleted_counter_stays_away),
         TEST(a_counter_that_has_become_a_hidden_tombstone_is_gone),
         TEST(a_value_has_the_deadline_that_was_asked_for),
