@@ -37,7 +37,7 @@ static const struct storm_mode MODES[] = {
     {"sloppy", 35, .traits = THEME_SLOPPY},
     {"strict", 25, .traits = THEME_OVERLAP | THEME_STRICT},
     {"linearizable", 30, .traits = THEME_UPDATES | THEME_CONSENSUS},
-    {"conditional", 15, .traits = THEME_UPDATES | THEME_CONDITIONS},
+    {"conditional", 20, .traits = THEME_UPDATES | THEME_CONDITIONS},
     {"two_keyspaces", 25, .traits = THEME_TWO_KEYSPACES},
     {"datacentres", 25, .traits = THEME_DATACENTRES},
 

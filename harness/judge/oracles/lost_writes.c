@@ -6,7 +6,8 @@
 static bool was_taken_by_faults(const struct history *history, uint32_t id) {
     const struct write_record *write = &history->writes[id];
     return history_is_excused(history, id) ||
-           (write->lost_at != 0 && write->amount != 0 && key_is_rewritten(&history->keys[write->key]));
+           (write->lost_at != 0 && write->amount != 0 &&
+            key_is_rewritten(&history->keys[write->key]));
 }
 
 void lost_writes_count(struct history *history, uint32_t id) {

@@ -226,8 +226,8 @@ static bool is_overtaken_by_map(const struct need *need, uint32_t node, uint64_t
 }
 
 /* Where the scenario's own settings or an overloaded disk leave a request too little time, only an
- * early failure is to blame. While a move changes the owner of a key with ballots, the time that counts
- * is the former owner's turn: after it, the two compete. */
+ * early failure is to blame. While a move changes the owner of a key with ballots, the time that
+ * counts is the former owner's turn: after it, the two compete. */
 static bool may_have_timed_out(const struct need *need, struct node_set parties, uint64_t took) {
     uint64_t parts = needs_votes(need) && need->place.moves ? 8 : 2;
     bool is_late = false, is_overtaken = false;
