@@ -244,8 +244,8 @@ static bool is_hopeless(const struct key_situation *situation,
 }
 
 /* If it fits, whatever else happens can as well come after it: unless it keeps the deadline of a
- * key that it does not need, or changes the deadline of whichever value is there. A comparison in
- * doubt may give the key that deadline, and fits only before the command replaces the value. */
+ * key that it does not need, or changes the deadline of whichever value is there. A comparison or
+ * a lease in doubt may give the key that deadline, and fits only before the command's value. */
 static bool run_if_it_fits(const struct doubts *doubts, const struct key_situation *situation,
                            const struct ordered_command *command, bool is_forced,
                            struct situations *results) {
@@ -259,7 +259,8 @@ static bool run_if_it_fits(const struct doubts *doubts, const struct key_situati
         return false;
     if (command->effect == KEEPS_VALUE && command->deadline_effect != KEEPS_DEADLINE)
         return false;
-    bool may_be_dated = situation->dating != DATING_NONE || doubts->comparisons.count > 0;
+    bool may_be_dated = situation->dating != DATING_NONE || doubts->comparisons.count > 0 ||
+                        doubts->begun[DOUBT_LEASE] > situation->used[DOUBT_LEASE];
     return !may_be_dated || command->effect != LEAVES_VALUE ||
            command->deadline_effect != KEEPS_DEADLINE ||
            (command->need == NEEDS_SUMMAND && !shown_equals(&command->found, &NEW_COUNTER));

@@ -120,6 +120,8 @@ static void a_lease_in_doubt_takes_only_a_free_key(void **state) {
         COMMAND(0, DOUBT, FINDS(ABSENT), LEAVES(TEXT(9)), .deadline_effect = SETS_DEADLINE);
     assert_true(HAS_ORDER(lease, COMMAND(1, 2, .need = NEEDS_PRESENCE), CAS(3, 4, ABSENT, 1)));
     assert_false(HAS_ORDER(lease, CAS(1, 2, ABSENT, 1), CAS(3, 4, ABSENT, 2)));
+    struct ordered_command keeps_deadline = COMMAND(1, 2, LEAVES(TEXT(1)));
+    assert_true(HAS_ORDER(lease, keeps_deadline, CAS(3, 4, ABSENT, 2)));
 }
 
 int main(void) {
