@@ -3,7 +3,7 @@
  * `linearizability` (command_order.h) with fewer demands:
  *
  *     a conditional write that succeeds       has its turn between its beginning and its end
- *     a DEL that counts, or is undisturbed    likewise, so that no rewrite undoes it
+ *     a DEL that most replicas have stored    likewise, so that no rewrite undoes it
  *     any other write                         wins or loses by timestamp, and so counts as in doubt
  *                                             until one of the above has certainly come after it
  *     a read, or a failed comparison          is left out
@@ -13,6 +13,7 @@
  */
 #include "harness/judge/oracles/oracle_commands.h"
 #include "harness/judge/oracles/oracle_updates.h"
+#include "harness/judge/record/key_promises.h"
 #include "harness/judge/truth/truth_consensus.h"
 
 /* One key within one span. */
@@ -44,9 +45,19 @@ static bool takes_ballot(const struct sequence *sequence, const struct write_rec
     return write->begun >= sequence->span.from && action_is(write->action, traits);
 }
 
+static bool has_reached_most_replicas(const struct history *history,
+                                      const struct write_record *write) {
+    return !write->met_fallback &&
+           2U * write->copies > promises_least_keyspace(history, write->key).n;
+}
+
+/* The removal of an element takes a ballot. */
 static bool is_binding_delete(const struct sequence *sequence, const struct write_record *write) {
     return write->action == ACTION_REMOVE && write->begun >= sequence->span.from &&
-           write->completed < sequence->span.until && (write->has_found || write->was_undisturbed);
+           write->completed < sequence->span.until && !write->is_of_flush &&
+           (write->was_undisturbed ||
+            (is_collection(sequence) && sequence->history->scenario->spelling != SPELLING_SETS) ||
+            has_reached_most_replicas(sequence->history, write));
 }
 
 /* Whether two replicas may have given the write a timestamp each. A DEL has only one. */
