@@ -32,6 +32,8 @@ void client_send_walk(struct client *client, struct effects *effects) {
     if (client->action == ACTION_FLUSH) {
         client->write = history->write_count;
         client->walk.deletes = 0;
+        uint64_t spares_from =
+            walk_spares_from(history, &client->walk, client->setup->nodes[client->node]);
         for (uint32_t key = 0; key < history->key_count; key++) {
             /* The history needs one delete, even if the flush spares every key. */
             if (outcome_of_flush(client, key, WRITE_ACKNOWLEDGED) == WRITE_NOT_WRITTEN &&
@@ -41,6 +43,7 @@ void client_send_walk(struct client *client, struct effects *effects) {
             CHECK(id == client->write + client->walk.deletes);
             client->walk.deletes++;
             history->writes[id].is_of_flush = true;
+            history->writes[id].spares_from = spares_from;
         }
     } else {
         client->phase = CLIENT_READING;

@@ -92,6 +92,7 @@ struct write_record {
     bool met_text;        /* its increment was declined */
     bool leaves_deadline; /* as its answer says */
     bool is_of_flush;     /* so no reply tells whether it has found the key */
+    uint64_t spares_from; /* of that: walk_spares_from() */
     bool has_found;       /* its DEL was answered with the count 1 */
     bool was_undisturbed; /* a DEL that all of its key's replicas could answer */
     bool is_stored;       /* the run began with it, and no client has sent it */

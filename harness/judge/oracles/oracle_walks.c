@@ -5,6 +5,7 @@
 #include "harness/judge/oracles/reachable_quorum.h"
 #include "harness/judge/record/key_promises.h"
 #include "harness/judge/truth/obstacles.h"
+#include "harness/judge/truth/uptime.h"
 
 #include <stdlib.h>
 
@@ -42,6 +43,17 @@ void walk_begin(struct history *history, struct walk_record *walk, struct instan
                 walked->value = id;
         }
     }
+}
+
+/* The command reaches its node, waits for its turn, and gathers and raises the clocks. */
+uint64_t walk_spares_from(const struct history *history, const struct walk_record *walk,
+                          uint32_t node) {
+    if (history->truth.is_real || scenario_has_old_program(history->scenario) ||
+        history->truth.uptime->fault_at != 0 ||
+        !cluster_was_undisturbed(history, node, walk->begun))
+        return 0;
+    return walk->begun + history->scenario->cluster.node.request_timeout.nanoseconds +
+           2 * (uint64_t)LATENCY_USUAL + history->slack;
 }
 
 void walk_deinit(struct walk_record *walk) {
@@ -172,9 +184,21 @@ void walk_fail(struct history *history, const struct walk_record *walk, uint32_t
                      (const char *)error.data);
 }
 
+/* A flush leaves a key that is written meanwhile, with the value that the write has built on. */
+static bool may_be_spared(const struct history *history, const struct walk_record *walk,
+                          uint32_t key) {
+    for (uint32_t id = history->keys[key].last_write; id != 0; id = history->writes[id].previous) {
+        const struct write_record *write = &history->writes[id];
+        if (!write->deletes && write->outcome != WRITE_NOT_WRITTEN &&
+            (write->outcome == WRITE_UNDER_WAY || write->adrift || write->ended >= walk->begun))
+            return true;
+    }
+    return false;
+}
+
 /* Another delete or an expiry may have come first, and then the flush has found nothing. */
 bool walk_has_flushed(const struct history *history, const struct walk_record *walk, uint32_t id) {
     uint32_t key = history->writes[id].key;
     return history->keys[key].last_delete == id &&
-           must_be_met(history, walk, walk->keys[key].value);
+           must_be_met(history, walk, walk->keys[key].value) && !may_be_spared(history, walk, key);
 }

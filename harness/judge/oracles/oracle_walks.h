@@ -5,7 +5,8 @@
  * its end, and none that was certainly deleted all that time. It never shows a key that nobody has
  * written, and KEYS shows none twice. DBSIZE counts those that must be shown, and none that was
  * certainly deleted or expired. A flush that answers OK has deleted each key that certainly
- * existed: the history takes that as an acknowledged DEL, so the other oracles judge it.
+ * existed and was not written meanwhile: the history takes that as an acknowledged DEL, so the
+ * other oracles judge it. That DEL comes before the values that are written well after it began.
  *
  *     walk_begin(history, &walk, now);
  *     walk_show(history, &walk, key, now);            // for each key of each page
@@ -46,6 +47,9 @@ void walk_fail(struct history *history, const struct walk_record *walk, uint32_t
                struct bytes error, struct instant now);
 /* Whether a flush that has answered OK must have performed the delete `id`. */
 bool walk_has_flushed(const struct history *history, const struct walk_record *walk, uint32_t id);
+/* From when on a flush through this node spares each value that is written; 0: never for sure. */
+uint64_t walk_spares_from(const struct history *history, const struct walk_record *walk,
+                          uint32_t node);
 void walk_deinit(struct walk_record *walk);
 
 #endif

@@ -2,6 +2,7 @@
 #include "harness/judge/history.h"
 
 #include "harness/judge/truth/truth_consensus.h"
+#include "harness/judge/truth/uptime.h"
 
 #include <stdlib.h>
 
@@ -94,9 +95,20 @@ static uint64_t disorder(const struct history *history, uint32_t earlier_id, uin
     return is_one_clock || is_told ? 0 : lead;
 }
 
+/* Under a fault a flush may miss a member's clock, or date its deletes late. An update may build on
+ * a value from before the flush. */
+static bool is_spared_by(const struct history *history, const struct write_record *flush,
+                         const struct write_record *write) {
+    return flush->spares_from != 0 && write->begun > flush->spares_from && !write->deletes &&
+           !write->is_update && history->truth.uptime->fault_at == 0 &&
+           truth_clock_skew(history, WHOLE_RUN) < duration_of_seconds(10).nanoseconds;
+}
+
 bool history_came_before(const struct history *history, uint32_t earlier, uint32_t later) {
     const struct write_record *first = &history->writes[earlier];
     const struct write_record *second = &history->writes[later];
+    if (is_spared_by(history, first, second))
+        return true;
     return first->ended < second->begun && !first->adrift &&
            (second->begun > history_reach(history, earlier) ||
             second->begun - first->ended > disorder(history, earlier, later));
