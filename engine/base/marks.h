@@ -329,6 +329,10 @@
     X(CENSUS_GIVEN_UP, "a replica cannot tell which of its keys have expired")                     \
     X(DATABASES_COUNTED, "a node has counted each database's keys in a partition")                 \
     X(DATABASE_COUNT_MEETS_WRITE, "a key comes or goes behind the scan that counts it")            \
+    X(CUTOFF_WITHOUT_MEMBER, "a flush takes its timestamp without the clock of some member")       \
+    X(LISTED_KEY_SPARED, "a flush passes over a key that was written after it began")              \
+    X(DELETE_SPARES_KEY, "the delete of a flush finds the key written since its listing")          \
+    X(LISTING_HAS_GAP, "a flush will fail, because a loss or a hint may hide keys from it")        \
     X(LISTING_UNAVAILABLE, "a listing fails, because too few replicas in sync have answered")      \
     X(LISTING_WITHOUT_SLOW_REPLICA, "a listing ends although a replica has not answered")          \
     X(LISTING_IN_MOVE, "a page of keys is listed while partitions move")                           \

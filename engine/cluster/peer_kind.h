@@ -41,6 +41,7 @@ enum peer_field {
  * tag, NUMBER (uint64_t) or BYTES, the member of struct peer_message, the version that it needs */
 #define PEER_OPTIONAL_FIELDS(X)                                                                    \
     X(10, NUMBER, deadline, PEER_PROTOCOL_OLDEST)                                                  \
+    X(12, NUMBER, cutoff, PROTOCOL_DEFAULTS)                                                       \
     X(20, BYTES, pulses, PEER_PROTOCOL_OLDEST)                                                     \
     X(21, NUMBER, wall, PEER_PROTOCOL_OLDEST)                                                      \
     X(23, NUMBER, floor, PEER_PROTOCOL_OLDEST)                                                     \

@@ -77,6 +77,8 @@ enum speaker { ASKS = 1, ANSWERS = 2, EITHER = ASKS | ANSWERS };
     X(SCRIPT_REPLY, ANSWERS, "script reply", STATUS)                                               \
     X(DROP_ASIDE, ASKS, "drop aside", PAYLOAD)                                                     \
     X(CENSUS, ASKS, "census", MAP | PAYLOAD)                                                       \
-    X(CENSUS_REPLY, ANSWERS, "census reply", STATUS | PAYLOAD)
+    X(CENSUS_REPLY, ANSWERS, "census reply", STATUS | PAYLOAD)                                     \
+    X(CLOCK, ASKS, "clock", MAP)                                                                   \
+    X(CLOCK_REPLY, ANSWERS, "clock reply", AT | PAYLOAD)
 
 #endif

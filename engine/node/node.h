@@ -105,6 +105,7 @@ struct node_figures {
     uint64_t operation_bytes;
     uint64_t requests_under_way, clients, clients_accepted, clients_refused, siblings_created;
     uint64_t sentinel_switches;
+    uint64_t flush_keys_spared, flushes_incomplete;                                /* key_flush.h */
     uint64_t clock_refusals;                                                      /* lone_clock.h */
     uint64_t clients_waiting, overload_refusals;                                   /* admission.h */
     uint64_t consensus_rounds, consensus_ballots_lost, consensus_updates_in_doubt; /* as owner */

@@ -167,6 +167,13 @@ const struct theme THEMES[] = {
      .audits = "keys|keys|keys|keys|scan|scan|scan|flush",
      .steps = "audit"},
 
+    /* Flushes that meet writes, late clocks and absent replicas. */
+    {.percent = 4,
+     .settings = {SKEWED_CLOCK, {"cluster.scan", "cluster"}},
+     .audits = "flush",
+     .marks = "cutoff_without_member|listed_key_spared|delete_spares_key|listing_has_gap",
+     .steps = "write audit +write"},
+
     /* Fallbacks and hints. */
     {.percent = 18, .traits = THEME_SLOPPY,
      .settings = {{"cluster.handoff_interval", "50ms..400ms|1s..8s"},

@@ -1,5 +1,6 @@
 # A flush has deleted a linearizable key, and fails on others of its page. Its next try must not
 # delete that key again, which has been written meanwhile.
+# Below version 14 no cutoff protects it.
 # proof: engine/node/listing/key_flush.c
 # - if (flush->state == PAGE_UNLISTED) { list_page
 # + if (true) { list_page
@@ -35,6 +36,8 @@ cluster:
   limits: {pipeline: 1024}
   auto_commit_after: 1ms
   founders: 3
+  node_settings:
+    - {nodes: all, old_program: true}
 network: {connection_timeout: 6800ms, link: {latency: {low: 300us}}}
 disk:
   queue_depth: 4

@@ -433,3 +433,12 @@ uint32_t object_live_count(const struct object *object) {
         live += is_shown(&object->siblings[i]);
     return live;
 }
+
+struct timestamp object_newest_value(const struct object *object) {
+    struct timestamp newest = {0};
+    for (uint32_t i = 0; i < object->sibling_count; i++) {
+        if (is_shown(&object->siblings[i]))
+            newest = timestamp_later(newest, object->siblings[i].at);
+    }
+    return newest;
+}

@@ -157,6 +157,8 @@ struct timestamp sibling_reach(const struct sibling *sibling);
 void object_leave_out_overtaken(struct object *object);
 /* The greatest timestamp of any sibling; 0 when there is none. */
 struct timestamp object_latest(const struct object *object);
+/* The same of its values. Increments and new deadlines do not make a value newer. */
+struct timestamp object_newest_value(const struct object *object);
 /* object_latest() if the write needs a later timestamp than that to have its full effect, else 0.
  * A blind write must be later than every sibling but its own copies, which two owners may have
  * minted. A write with a context must only be later than what would hide it. */

@@ -57,12 +57,17 @@ static void mint_here(struct node *node, struct request *request, struct bytes v
         .may_restamp = write_order_may_restamp(node, request),
         .waiter = request->number,
         .at = request->put.at,
+        .cutoff = request->put.cutoff,
         .object = &request->object,
         .context_after = &request->context,
     };
     switch (replica_mint(node, &mint)) {
     case MINT_DONE:
         take_minted(node, request, &mint);
+        return;
+    case MINT_SPARED:
+        put_complete(node, request);
+        request_release(node, request);
         return;
     case MINT_BUSY:
         if (!may_wait_for_room(node, request)) {

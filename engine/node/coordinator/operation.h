@@ -70,6 +70,7 @@ struct operation {
     struct bytes value;
     uint64_t deadline;                    /* of a put: wall time in milliseconds; 0: none */
     const struct version_vector *context; /* of a causal put or delete; null: blind */
+    struct timestamp cutoff; /* of a flush's listing or delete: it spares what is later. 0: none */
     const struct operation_asker *asker;  /* of a proposed map; may be null */
     struct instant heard;                 /* when the bytes that ask for it were read */
     uint8_t r, w, dw, pr, pw;             /* or QUORUM_DEFAULT */
@@ -81,6 +82,7 @@ struct operation {
     uint32_t keyspaces;   /* of a listing: a bit for each that is wanted */
     uint32_t databases;   /* of a scan or a flush: a bit for each that is wanted */
     bool yields;          /* of a listing: it begins in a later step */
+    bool may_miss_hints;  /* of a flush's listing: flush_cutoff_may_miss_hints() */
     bool vouches;         /* of a backup: it lacks some members */
     bool from_session; /* A client's command asks for exactly this, unlike for a flush's delete. */
     struct delete_ending ending; /* of an update */
@@ -145,6 +147,9 @@ static inline struct operation operation_as_update(const struct operation *write
                                                    struct wall_time now, struct buffer *steps) {
     struct operation update = *write;
     update_encode_time(now, steps);
+    if (write->cutoff.value != 0)
+        update_encode_step(&(struct update_step){.verb = STEP_GUARD, .revision = write->cutoff},
+                           steps);
     update_encode_step(
         &(struct update_step){.verb = write->kind == OPERATION_PUT ? STEP_SET : STEP_DELETE,
                               .value = write->value,

@@ -11,10 +11,13 @@
 #include "engine/base/mark.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 
-/* This write must not come after one that its client has sent since. */
+/* This write must not come after one that its client has sent since. The delete of a flush
+ * does not, because of its cutoff. */
 bool write_order_client_waits(const struct node *node, const struct request *request) {
     if (request->from_peer || standstill_concerns(node, request->began))
         return false;
+    if (request->put.cutoff.value != 0)
+        return true;
     const struct node_link *link = link_find(node, request->link);
     return link != NULL && !link->may_be_gone;
 }
@@ -40,7 +43,8 @@ bool write_order_end_query(struct node *node, struct request *request) {
         request_release(node, request);
         return false;
     }
-    bool is_behind = !timestamp_is_later(request->put.at, request->put.latest);
+    bool is_behind =
+        request->put.cutoff.value == 0 && !timestamp_is_later(request->put.at, request->put.latest);
     MARK_IF(node, is_behind, QUERY_RAISES_TIMESTAMP);
     if (is_behind && !write_order_pass(node, request, request->put.latest)) {
         request_refuse(node, request, OPERATION_BUSY, WRITE_ORDER_TOO_LATE);
@@ -54,6 +58,8 @@ bool write_order_end_query(struct node *node, struct request *request) {
  * the next holder's lock. */
 bool write_order_needs_repeat(const struct request *request) {
     CHECK(put_is_exposed(&request->put));
+    if (request->put.cutoff.value != 0)
+        return false;
     return request->write.newer.value != 0 && request->put.stage == STAGE_EXPOSED &&
            !request->from_peer && !(request->put.is_client_delete && request->write.outbid != 0);
 }

@@ -1,5 +1,6 @@
 #include "engine/node/listing/key_flush.h"
 
+#include "engine/base/mark.h"
 #include "engine/base/min_max.h"
 #include "engine/base/text.h"
 #include "engine/node/core/core.h"
@@ -15,6 +16,8 @@ enum {
     UNDER_WAY_MAX = 512,  /* deletes, which share their syncs */
     REQUESTS_DIVISOR = 4, /* a flush alone must not overload a node that allows few requests */
     TRIES_MAX = 4,
+    CLOCK_WAIT_DIVISOR = 8, /* of request_timeout */
+    CLOCK_WAITS_MAX = 4,
     ABANDONED_MAX = 16, /* a client that times out sends its flush again and again */
 };
 
@@ -30,8 +33,9 @@ struct key_flush {
     struct buffer patterns;
     uint64_t map; /* that `asked.keyspaces` goes by */
     struct page_start page, next_page;
-    enum { PAGE_UNLISTED, PAGE_LISTED, PAGE_IS_LAST } state;
-    struct buffer keys; /* of the page, each with its size */
+    struct flush_cutoff cutoff;
+    enum { AWAITS_CLOCKS, PAGE_UNLISTED, PAGE_LISTED, PAGE_IS_LAST } state;
+    struct buffer keys; /* of the page: struct flushed_key, encoded */
     struct reader unsent;
     struct buffer failed; /* These keys are left for the next try. */
     uint32_t under_way, tries;
@@ -49,6 +53,7 @@ static struct key_flush **find(struct node *node, uint64_t tag) {
 }
 
 static void destroy(struct key_flush *flush) {
+    flush_cutoff_deinit(&flush->cutoff);
     buffer_deinit(&flush->patterns);
     buffer_deinit(&flush->page.key);
     buffer_deinit(&flush->next_page.key);
@@ -80,7 +85,10 @@ static void end(struct node *node, struct key_flush *flush) {
     if (flush->may_have_written && flush->leaves_keys) {
         result.status = OPERATION_IN_DOUBT;
         narrate_bytes(node, NOTE_WARNING, "a flush has left keys", buffer_bytes(&flush->reason));
+    } else if (flush->leaves_keys && result.status == OPERATION_OK) {
+        result.status = OPERATION_UNAVAILABLE;
     }
+    node->figures.flushes_incomplete += flush->leaves_keys;
     buffer_put_u8(&flush->reason, 0);
     result.reason = (const char *)flush->reason.data;
     *find(node, flush->timer.owner) = flush->next;
@@ -90,12 +98,36 @@ static void end(struct node *node, struct key_flush *flush) {
 
 /* --- one page --------------------------------------------------------------------------------- */
 
+struct flushed_key {
+    struct bytes key;
+    struct timestamp cutoff;
+};
+
+static void put_flushed(struct buffer *to, struct flushed_key flushed) {
+    buffer_put_bytes(to, flushed.key);
+    buffer_put_u64(to, flushed.cutoff.value);
+}
+
+static struct flushed_key take_flushed(struct reader *from) {
+    struct bytes key = reader_bytes(from);
+    return (struct flushed_key){key, {reader_u64(from)}};
+}
+
+/* The lower half of a delete's tag is the offset of its key. */
+static struct flushed_key flushed_at(const struct key_flush *flush, uint64_t tag) {
+    uint32_t offset = (uint32_t)tag;
+    CHECK(offset < flush->keys.size);
+    struct reader rest = reader_of(bytes_of(flush->keys.data + offset, flush->keys.size - offset));
+    return take_flushed(&rest);
+}
+
 /* Like any write, a flush does not begin to delete for a command that may be an old one. */
 static struct operation part_of(struct node *node, struct key_flush *flush,
                                 enum operation_kind kind, struct bytes key) {
     struct operation part = flush->asked;
     part.kind = kind;
     part.key = key;
+    part.from_session = false;
     part.tag = flush->timer.owner;
     if (flush->may_have_written)
         part.heard = node->now;
@@ -112,6 +144,8 @@ static void list_page(struct node *node, struct key_flush *flush, bool yields) {
     page.cursor = flush->page.position;
     page.count = PAGE_KEYS;
     page.yields = yields;
+    page.cutoff = flush->cutoff.at;
+    page.may_miss_hints = flush_cutoff_may_miss_hints(&flush->cutoff);
     if (flush->map != node->map)
         page.keyspaces = (uint32_t)(((uint64_t)1 << node->keyspace_count) - 1);
     if (!node->close_began)
@@ -129,6 +163,23 @@ static bool is_wanted(const struct node *node, const struct key_flush *flush, st
            !node_keyspace_at(node, key_scope_of(key))->survives_flush;
 }
 
+static void keep_reason(struct key_flush *flush, const char *reason) {
+    buffer_clear(&flush->reason);
+    text_append(&flush->reason, reason != NULL ? reason : "");
+}
+
+/* A later timestamp that proves nothing becomes the key's own cutoff. */
+static void take_key(struct node *node, struct key_flush *flush, struct bytes key,
+                     struct timestamp written) {
+    if (flush_cutoff_spares(node, &flush->cutoff, key, written)) {
+        MARK(node, LISTED_KEY_SPARED);
+        node->figures.flush_keys_spared++;
+        return;
+    }
+    put_flushed(&flush->keys,
+                (struct flushed_key){key, timestamp_later(flush->cutoff.at, written)});
+}
+
 /* An expired key is deleted too, because a node with a slower clock still shows it. */
 static void take_page(struct node *node, struct key_flush *flush, const struct key_page *page) {
     struct buffer key = {0};
@@ -139,9 +190,14 @@ static void take_page(struct node *node, struct key_flush *flush, const struct k
             continue;
         buffer_clear(&key);
         full_key_append(page->keys[i].key, &key);
-        buffer_put_bytes(&flush->keys, buffer_bytes(&key));
+        take_key(node, flush, buffer_bytes(&key), page->keys[i].written);
     }
     buffer_deinit(&key);
+    if (page->gap != NULL) {
+        MARK(node, LISTING_HAS_GAP);
+        flush->leaves_keys = true;
+        keep_reason(flush, page->gap);
+    }
     flush->unsent = reader_of(buffer_bytes(&flush->keys));
     flush->state = page->is_last ? PAGE_IS_LAST : PAGE_LISTED;
     flush->next_page.position = page->next_position;
@@ -154,8 +210,9 @@ static void delete_keys(struct node *node, struct key_flush *flush) {
     flush->is_submitting = true;
     while (flush->unsent.left > 0 && flush->under_way < most) {
         size_t offset = flush->keys.size - flush->unsent.left;
-        struct operation part =
-            part_of(node, flush, OPERATION_DELETE, reader_bytes(&flush->unsent));
+        struct flushed_key flushed = take_flushed(&flush->unsent);
+        struct operation part = part_of(node, flush, OPERATION_DELETE, flushed.key);
+        part.cutoff = flushed.cutoff;
         part.tag += offset;
         if (node->close_began)
             operation_fail(node, &part, OPERATION_UNAVAILABLE, "this node is stopping");
@@ -191,34 +248,50 @@ static void end_page(struct node *node, struct key_flush *flush) {
 
 /* A command takes effect at most once on a linearizable key, so a delete in doubt is not
  * repeated. */
-static void note_failed(struct node *node, struct key_flush *flush, uint32_t offset,
+static void note_failed(struct node *node, struct key_flush *flush, uint64_t tag,
                         bool is_in_doubt) {
-    CHECK(offset < flush->keys.size);
-    struct reader rest = reader_of(bytes_of(flush->keys.data + offset, flush->keys.size - offset));
-    struct bytes key = reader_bytes(&rest);
-    if (is_in_doubt && node_keyspace_of(node, key)->linearizable)
+    struct flushed_key flushed = flushed_at(flush, tag);
+    if (is_in_doubt && node_keyspace_of(node, flushed.key)->linearizable)
         flush->leaves_keys = true;
     else
-        buffer_put_bytes(&flush->failed, key);
+        put_flushed(&flush->failed, flushed);
+}
+
+static void take_failure(struct node *node, struct key_flush *flush, uint64_t tag,
+                         enum operation_status status, const char *reason) {
+    flush->may_have_written |= status == OPERATION_IN_DOUBT;
+    flush->failure = status;
+    keep_reason(flush, reason);
+    if (flush->state != PAGE_UNLISTED)
+        note_failed(node, flush, tag, status == OPERATION_IN_DOUBT);
+}
+
+/* A linearizable key is deleted by an update, whose guard compares the key's revision. */
+static void take_deleted(struct node *node, struct key_flush *flush, uint64_t tag,
+                         const struct key_state *before) {
+    bool was_guarded = flush->cutoff.at.value != 0 && before != NULL && before->exists;
+    if (was_guarded && before->revision.value == 0) {
+        take_failure(node, flush, tag, OPERATION_BUSY, "a keyspace has changed meanwhile");
+        return;
+    }
+    bool is_spared =
+        was_guarded && timestamp_is_later(before->revision, flushed_at(flush, tag).cutoff);
+    MARK_IF(node, is_spared, DELETE_SPARES_KEY);
+    node->figures.flush_keys_spared += is_spared;
+    flush->may_have_written = true;
+    flush->deleted += !is_spared;
 }
 
 void key_flush_take(struct node *node, uint64_t tag, const struct operation_result *result) {
     struct key_flush *flush = *find(node, tag);
     CHECK(flush != NULL && flush->under_way > 0 && result->status != OPERATION_LARGE);
     flush->under_way--;
-    if (result->status != OPERATION_OK) {
-        flush->may_have_written |= result->status == OPERATION_IN_DOUBT;
-        flush->failure = result->status;
-        buffer_clear(&flush->reason);
-        text_append(&flush->reason, result->reason != NULL ? result->reason : "");
-        if (flush->state != PAGE_UNLISTED)
-            note_failed(node, flush, (uint32_t)tag, result->status == OPERATION_IN_DOUBT);
-    } else if (flush->state == PAGE_UNLISTED) {
+    if (result->status != OPERATION_OK)
+        take_failure(node, flush, tag, result->status, result->reason);
+    else if (flush->state == PAGE_UNLISTED)
         take_page(node, flush, result->page);
-    } else {
-        flush->may_have_written = true;
-        flush->deleted++;
-    }
+    else
+        take_deleted(node, flush, tag, result->before);
     if (flush->is_submitting)
         return;
     delete_keys(node, flush);
@@ -226,9 +299,39 @@ void key_flush_take(struct node *node, uint64_t tag, const struct operation_resu
         end_page(node, flush);
 }
 
+static void end_wait_for_clocks(struct node *node, struct key_flush *flush) {
+    deadlines_cancel(&node->deadlines, &flush->timer);
+    flush_cutoff_set(node, &flush->cutoff);
+    flush->tries = 0;
+    list_page(node, flush, false);
+}
+
+/* Writes that begin during the wait are deleted too. So it is short for a single member, without
+ * which the others still meet each write quorum of two or more. */
+static void await_clocks(struct node *node, struct key_flush *flush) {
+    struct duration wait = {node->config.request_timeout.nanoseconds / CLOCK_WAIT_DIVISOR};
+    if (flush->cutoff.awaited == 0 || (flush->tries > 0 && flush->cutoff.unheard == 1) ||
+        flush->tries++ == CLOCK_WAITS_MAX)
+        end_wait_for_clocks(node, flush);
+    else
+        deadlines_set(&node->deadlines, &flush->timer, instant_after(node->now, wait));
+}
+
+void key_flush_hear(struct node *node, uint32_t member, const struct peer_message *reply) {
+    struct key_flush *flush = node->flushes;
+    while (flush != NULL && !flush_cutoff_hear(node, &flush->cutoff, member, reply))
+        flush = flush->next;
+    if (flush != NULL)
+        end_wait_for_clocks(node, flush);
+}
+
 void key_flush_on_timer(struct node *node, uint64_t tag) {
     struct key_flush *flush = *find(node, tag);
     CHECK(flush != NULL);
+    if (flush->state == AWAITS_CLOCKS) {
+        await_clocks(node, flush);
+        return;
+    }
     if (flush->state == PAGE_UNLISTED) {
         list_page(node, flush, false);
         return;
@@ -262,5 +365,10 @@ void key_flush_begin(struct node *node, const struct operation *operation) {
     set_aside_flush(node, operation->databases, operation->value);
     flush->asked.value = (struct bytes){0};
     *first = flush;
-    list_page(node, flush, false);
+    if (!cluster_allows(node, PROTOCOL_DEFAULTS)) {
+        list_page(node, flush, false);
+        return;
+    }
+    flush_cutoff_ask(node, &flush->cutoff);
+    await_clocks(node, flush);
 }

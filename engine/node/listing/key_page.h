@@ -9,6 +9,7 @@
 #ifndef DUNLIN_NODE_KEY_PAGE_H
 #define DUNLIN_NODE_KEY_PAGE_H
 
+#include "engine/data/object/causal.h"
 #include "engine/data/object/full_key.h"
 #include "engine/node/core/partition_set.h"
 
@@ -16,7 +17,8 @@ enum paged_state { PAGED_LIVE, PAGED_EXPIRED, PAGED_UNSETTLED };
 
 struct paged_key {
     struct key_name key;
-    enum paged_state state;
+    enum paged_state state;   /* unless the listing has a cutoff */
+    struct timestamp written; /* if it has: the newest that any replica has listed */
     uint8_t r; /* a read of so many replicas meets every acknowledged write of the key */
 };
 
@@ -28,6 +30,7 @@ struct key_page {
     uint32_t next_position;
     struct bytes next_key;
     bool is_last;
+    const char *gap; /* Null, or why the page of a flush may lack keys that can come back. */
 };
 
 /* The result of OPERATION_COUNT. Only a listing can tell what the partitions that are left have. */

@@ -181,20 +181,21 @@ static bool send_question(struct node *node, const struct request *request, uint
                                    .request = request->number,
                                    .key = buffer_bytes(&listing->merge.from.key),
                                    .key_lacks_leaf = true,
+                                   .cutoff = listing->merge.cutoff.value,
                                    .payload = buffer_bytes(&payload)};
     bool is_sent = peer_is_usable(node, member) && peer_send(node, member, &message);
     buffer_deinit(&payload);
     return is_sent;
 }
 
-static bool merge_answer(struct node *node, struct listing *listing,
+static bool merge_answer(struct node *node, struct listing *listing, uint32_t member,
                          const struct peer_message *answer) {
     if (listing->counting != NULL)
         return answer->kind == PEER_CENSUS_REPLY &&
                census_merge_take(node, &listing->counting->merge, answer->payload);
     struct key_place end = {(uint32_t)answer->digest, answer->key};
     return answer->kind == PEER_LIST_REPLY && answer->digest <= listing->to &&
-           listing_merge_take(node, &listing->merge, end, answer->payload);
+           listing_merge_take(node, &listing->merge, member, end, answer->payload);
 }
 
 static void take_answer(struct node *node, struct request *request, uint32_t member,
@@ -207,7 +208,7 @@ static void take_answer(struct node *node, struct request *request, uint32_t mem
     if (answer->status == PEER_OTHER_MAP &&
         (!request_gives_map(node, member, &slot->refusals) || send_question(node, request, member)))
         return;
-    bool counts = answer->status == PEER_OK && merge_answer(node, listing, answer);
+    bool counts = answer->status == PEER_OK && merge_answer(node, listing, member, answer);
     slot->state = counts ? SLOT_ANSWERED : SLOT_FAILED;
     listing->awaited--;
     judge(node, request);
@@ -343,7 +344,8 @@ bool listing_for_peer(struct node *node, uint32_t member, struct link_id link,
     if (message->kind == PEER_CENSUS)
         return count_for_peer(node, member, link, message);
     struct reader payload = reader_of(message->payload);
-    struct key_range range = {.from = {reader_u32(&payload), message->key}};
+    struct key_range range = {.from = {reader_u32(&payload), message->key},
+                              .wants_timestamps = message->cutoff != 0};
     range.to = reader_u32(&payload);
     range.wanted = reader_u32(&payload);
     if (!reader_finished(&payload) || !key_range_is_valid(node, &range))
@@ -382,7 +384,8 @@ static void ask_about(struct node *node, struct request *request, uint32_t keysp
 static void ask_all(struct node *node, struct request *request) {
     struct listing *listing = request->listing;
     const struct counting *counting = listing->counting;
-    struct key_range range = {key_mark_place(&listing->merge.from), listing->to, listing->wanted};
+    struct key_range range = {key_mark_place(&listing->merge.from), listing->to, listing->wanted,
+                              listing->merge.cutoff.value != 0};
     listing->phase = LISTING_COLLECTING;
     deadlines_set(&node->deadlines, &request->timer, request_halfway(request));
     for (uint32_t i = 0; i < listing->merge.partitions; i++)
@@ -431,8 +434,8 @@ void listing_begin(struct node *node, const struct operation *operation) {
         struct key_place from = {(uint32_t)operation->cursor, operation->key};
         listing->wanted = operation->count;
         listing->to = end_of_range(node, from.position, listing->wanted);
-        listing_merge_init(&listing->merge, &(struct key_range){from, listing->to, listing->wanted},
-                           operation->keyspaces);
+        listing_merge_init(&listing->merge, &(struct key_range){.from = from, .to = listing->to},
+                           operation);
     }
     if (operation->yields)
         deadlines_set(&node->deadlines, &request->timer, soon(node));

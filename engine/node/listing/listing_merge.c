@@ -1,21 +1,27 @@
 #include "engine/node/listing/listing_merge.h"
 
 #include "engine/base/mark.h"
+#include "engine/base/min_max.h"
 #include "engine/base/text.h"
 #include "engine/data/object/generation.h"
 #include "engine/node/core/core.h"
+#include "engine/node/listing/key_flush.h"
 #include "engine/node/peers/peers.h"
 
 /* However many members answer, the merged list ends with the entry that reaches this size. */
 enum { MERGED_BYTES_MAX = 2 * KEY_RANGE_BYTES_MAX };
 
 void listing_merge_init(struct listing_merge *merge, const struct key_range *range,
-                        uint32_t keyspaces) {
+                        const struct operation *operation) {
     *merge = (struct listing_merge){.end.position = range->to,
                                     .partitions = key_range_partitions(range),
-                                    .keyspaces = keyspaces};
+                                    .keyspaces = operation->keyspaces,
+                                    .cutoff = operation->cutoff,
+                                    .may_miss_hints = operation->may_miss_hints};
     key_mark_set(&merge->from, range->from);
     merge->answers = memory_allocate_zeroed(merge->partitions, sizeof *merge->answers);
+    if (key_flush_owns(operation->tag))
+        merge->holed = memory_allocate_zeroed(merge->partitions, sizeof *merge->holed);
 }
 
 void listing_merge_deinit(struct listing_merge *merge) {
@@ -23,6 +29,7 @@ void listing_merge_deinit(struct listing_merge *merge) {
     buffer_deinit(&merge->end.key);
     buffer_deinit(&merge->entries);
     memory_release(merge->answers);
+    memory_release(merge->holed);
     LIST_DEINIT(&merge->of_page);
 }
 
@@ -106,6 +113,8 @@ static void merge_entries(const struct node *node, struct listing_merge *merge,
             break;
         }
         bool agree = order == 0 && ours.entry.digest == theirs.entry.digest;
+        if (order == 0 && merge->cutoff.value != 0)
+            next.entry.written = timestamp_later(ours.entry.written, theirs.entry.written);
         key_range_put_entry(&merged, &next.entry);
         buffer_put_u8(&merged, (uint8_t)(next.copies + agree));
         if (order <= 0)
@@ -117,8 +126,22 @@ static void merge_entries(const struct node *node, struct listing_merge *merge,
     merge->entries = merged;
 }
 
-bool listing_merge_take(const struct node *node, struct listing_merge *merge, struct key_place end,
-                        struct bytes list) {
+static void count_holes(const struct node *node, struct listing_merge *merge, uint32_t member,
+                        struct bytes in_sync) {
+    for (uint32_t i = 0; i < merge->partitions; i++) {
+        for (uint32_t j = 0; j < node->keyspace_count; j++) {
+            const struct keyspace *keyspace = &node->keyspaces[j];
+            if ((in_sync.data[i] >> keyspace->key_class & 1) == 0)
+                continue;
+            struct placement place =
+                placement_in(node, keyspace, (uint16_t)(first_partition(merge) + i));
+            merge->holed[i][j] += loss_has_hole(node, &place, member);
+        }
+    }
+}
+
+bool listing_merge_take(const struct node *node, struct listing_merge *merge, uint32_t member,
+                        struct key_place end, struct bytes list) {
     struct reader entries = reader_of(list);
     struct bytes in_sync = reader_take(&entries, merge->partitions);
     if (!is_well_formed(merge, end, entries))
@@ -130,20 +153,30 @@ bool listing_merge_take(const struct node *node, struct listing_merge *merge, st
         for (uint32_t j = 0; in_sync.data[i] >> j != 0; j++)
             merge->answers[i][j] += in_sync.data[i] >> j & 1;
     }
+    if (merge->holed != NULL)
+        count_holes(node, merge, member, in_sync);
     return true;
 }
 
 /* --- the page --------------------------------------------------------------------------------- */
 
-/* As for a read, quorums shrink to the replicas that there are. */
-static uint8_t answers_needed(const struct node *node, const struct placement *place) {
-    const struct keyspace_config *config = &place->keyspace->config;
+static uint32_t count_replicas(const struct node *node, const struct placement *place) {
     uint32_t n = 0;
     for (uint32_t i = 0; i < place->replicas; i++)
         n += !node->members[place->list[i]].only_coordinates;
-    uint32_t r = config->r < n ? config->r : n;
-    uint32_t meeting_writes = config->w < n ? n - config->w + 1 : 1;
-    return (uint8_t)(r > meeting_writes ? r : meeting_writes);
+    return n;
+}
+
+/* So many of n replicas include one of each write quorum. */
+static uint32_t meeting_writes(const struct keyspace_config *config, uint32_t n) {
+    return config->w < n ? n - config->w + 1 : 1;
+}
+
+/* As for a read, quorums shrink to the replicas that there are. */
+static uint8_t answers_needed(const struct node *node, const struct placement *place) {
+    const struct keyspace_config *config = &place->keyspace->config;
+    uint32_t n = count_replicas(node, place);
+    return (uint8_t)max_u32(min_u32(config->r, n), meeting_writes(config, n));
 }
 
 const struct keyspace *listing_find_uncovered(const struct node *node, uint32_t keyspaces,
@@ -167,6 +200,27 @@ static const struct keyspace *find_uncovered(const struct node *node,
         node, merge->keyspaces, (uint16_t)(first_partition(merge) + index), merge->answers[index]);
 }
 
+static const char *find_gap(const struct node *node, const struct listing_merge *merge,
+                            uint32_t index) {
+    for (uint32_t i = 0; i < node->keyspace_count; i++) {
+        if ((merge->keyspaces >> i & 1) == 0)
+            continue;
+        const struct keyspace *keyspace = &node->keyspaces[i];
+        const struct keyspace_config *config = &keyspace->config;
+        struct placement place =
+            placement_in(node, keyspace, (uint16_t)(first_partition(merge) + index));
+        uint32_t n = count_replicas(node, &place);
+        uint32_t answers = merge->answers[index][keyspace->key_class];
+        if (answers - merge->holed[index][i] < meeting_writes(config, n))
+            return "replicas have lost data, which may return with their disks: see `dunlin "
+                   "cluster health`";
+        if (merge->may_miss_hints && config->sloppy && config->pw < config->w && answers < n &&
+            members_count(node) > n)
+            return "a replica is away, and fallbacks may keep writes that the others lack";
+    }
+    return NULL;
+}
+
 static struct paged_key page_key(struct node *node, const struct listing_merge *merge,
                                  const struct merged_entry *merged) {
     const struct key_range_entry *entry = &merged->entry;
@@ -181,14 +235,20 @@ static struct paged_key page_key(struct node *node, const struct listing_merge *
                               .state = merged->copies < answers ? PAGED_UNSETTLED
                                        : has_expired            ? PAGED_EXPIRED
                                                                 : PAGED_LIVE,
+                              .written =
+                                  merge->cutoff.value != 0 ? entry->written : (struct timestamp){0},
                               .r = answers_needed(node, &place)};
 }
 
 bool listing_merge_page(struct node *node, struct listing_merge *merge, struct key_page *page) {
     struct key_place end = key_mark_place(&merge->end);
+    const char *gap = NULL;
     for (uint32_t i = 0; i < merge->partitions && i <= index_of(merge, end); i++) {
-        if (find_uncovered(node, merge, i) == NULL)
+        if (find_uncovered(node, merge, i) == NULL) {
+            if (gap == NULL && merge->holed != NULL)
+                gap = find_gap(node, merge, i);
             continue;
+        }
         if (i == 0)
             return false;
         end = (struct key_place){.position = (first_partition(merge) + i) * MERKLE_LEAVES};
@@ -203,6 +263,7 @@ bool listing_merge_page(struct node *node, struct listing_merge *merge, struct k
                           .count = merge->of_page.count,
                           .next_position = end.position,
                           .next_key = end.key,
+                          .gap = gap,
                           .is_last = end.position == node->config.partition_count * MERKLE_LEAVES};
     return true;
 }

@@ -8,14 +8,18 @@
  * A partition is covered when, for each keyspace that is asked for, enough of its replicas have
  * answered in sync: r of them, and so many that one has each acknowledged write (n - w + 1).
  *
- *     listing_merge_init(&merge, &range, keyspaces);
- *     if (!listing_merge_take(node, &merge, end, list)) ...       // it is malformed
+ * That is enough for a read. A flush must also meet what can come back later, from a lost disk or a
+ * hint. Otherwise its page has a *gap*.
+ *
+ *     listing_merge_init(&merge, &range, operation);
+ *     if (!listing_merge_take(node, &merge, member, end, list)) ...       // it is malformed
  *     if (listing_merge_page(node, &merge, &page)) ...
  */
 #ifndef DUNLIN_NODE_LISTING_MERGE_H
 #define DUNLIN_NODE_LISTING_MERGE_H
 
 #include "engine/base/list.h"
+#include "engine/node/coordinator/operation.h"
 #include "engine/node/core/key_class.h"
 #include "engine/node/listing/key_page.h"
 #include "engine/node/replica/replica.h"
@@ -23,19 +27,23 @@
 struct listing_merge {
     struct key_mark from, end; /* every list that was taken is complete between these */
     uint32_t partitions;
-    uint32_t keyspaces;                /* a bit for each of the node's that is asked for */
-    uint8_t (*answers)[KEY_CLASSES];   /* by partition of the range: replicas in sync */
+    uint32_t keyspaces;              /* a bit for each of the node's that is asked for */
+    uint8_t (*answers)[KEY_CLASSES]; /* by partition of the range: replicas in sync */
+    /* Of a flush, by partition and keyspace: how many of those have a hole. Else null. */
+    uint8_t (*holed)[NODE_KEYSPACES_MAX];
+    struct timestamp cutoff;
+    bool may_miss_hints;
     struct buffer entries;             /* each followed by how many replicas have just this */
     LIST_OF(struct paged_key) of_page; /* borrowed by the page */
 };
 
 void listing_merge_init(struct listing_merge *merge, const struct key_range *range,
-                        uint32_t keyspaces);
+                        const struct operation *operation);
 void listing_merge_deinit(struct listing_merge *merge);
 
 /* Takes each replica's list at most once. False, without a change, when it is malformed. */
 MUST_USE bool listing_merge_take(const struct node *node, struct listing_merge *merge,
-                                 struct key_place end, struct bytes list);
+                                 uint32_t member, struct key_place end, struct bytes list);
 /* The page ends before the first partition that is not covered. False when that is the first. */
 MUST_USE bool listing_merge_page(struct node *node, struct listing_merge *merge,
                                  struct key_page *page);

@@ -2,6 +2,7 @@
 
 #include "engine/data/entry_key.h"
 #include "engine/data/object/generation.h"
+#include "engine/data/object/revision.h"
 #include "engine/node/core/core.h"
 #include "engine/node/replica/replica.h"
 #include "engine/store/store_summary.h"
@@ -74,6 +75,7 @@ void key_range_begin(struct node *node, struct key_range_walk *walk,
                                     .first_partition = range->from.position / MERKLE_LEAVES,
                                     .to = range->to,
                                     .wanted = range->wanted,
+                                    .wants_timestamps = range->wants_timestamps,
                                     .until = instant_after(node->now, quarter)};
     entry_key_leaf_prefix((uint16_t)walk->first_partition, (uint8_t)range->from.position,
                           &walk->entry);
@@ -89,6 +91,15 @@ void key_range_deinit(struct key_range_walk *walk) {
     buffer_deinit(&walk->list);
 }
 
+/* A round of consensus may store a value again, which makes it no newer. */
+static struct timestamp written_at(const struct node *node, struct key_place place,
+                                   const struct object *object) {
+    struct key_name name = full_key_split_stored((uint8_t)place.position, place.key);
+    return keyspace_at(node, key_scope_of(name))->config.linearizable
+               ? revision_of(object, (struct timestamp){0})
+               : object_newest_value(object);
+}
+
 /* An object that cannot be decoded is listed too: its key must not be skipped. */
 static void take_object(struct node *node, struct key_range_walk *walk, struct key_place place,
                         struct bytes encoded) {
@@ -100,7 +111,10 @@ static void take_object(struct node *node, struct key_range_walk *walk, struct k
         if (view.value_count == 0)
             return;
         entry.digest = object_digest_hashed(&object, hash64(place.key));
-        entry.deadline = view.deadline;
+        if (walk->wants_timestamps)
+            entry.written = written_at(node, place, &object);
+        else
+            entry.deadline = view.deadline;
     } else {
         replica_note_unreadable(node, encoded);
     }

@@ -5,7 +5,8 @@
  *
  * `in_sync` has a bit for each class of keys for which a read would count this replica. Entries
  * are in the store's order. They are the objects with a value, expired or not: the node that
- * answers the client judges the deadline, as it does for a read.
+ * answers the client judges the deadline, as it does for a read. A flush asks for each key's
+ * timestamp in place of its deadline.
  *
  *     key_range_begin(node, &walk, &range);
  *     if (key_range_continue(node, &walk, waiter) == STORE_OK)      // else perhaps NEED_BLOCK
@@ -15,6 +16,7 @@
 #ifndef DUNLIN_NODE_KEY_RANGE_H
 #define DUNLIN_NODE_KEY_RANGE_H
 
+#include "engine/data/object/causal.h"
 #include "engine/store/store.h"
 
 struct node;
@@ -40,17 +42,22 @@ struct key_range {
     struct key_place from;
     uint32_t to;     /* the first position behind it */
     uint32_t wanted; /* a list may end at the first leaf that begins after so many keys */
+    bool wants_timestamps;
 };
 
 struct key_range_entry {
     struct key_place place;
     uint64_t digest;
-    uint64_t deadline; /* as in struct key_view */
+    union {
+        uint64_t deadline;        /* as in struct key_view */
+        struct timestamp written; /* of its newest value; of a linearizable key, its revision */
+    };
 };
 
 struct key_range_walk {
     struct key_mark at; /* the last entry that was passed; at the end, where the list ends */
     uint32_t first_partition, to, wanted, found, examined;
+    bool wants_timestamps;
     struct instant until;
     struct buffer entry; /* `at` as a key of the store */
     struct buffer list;

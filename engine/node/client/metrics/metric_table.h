@@ -266,6 +266,10 @@
       "Writes that ended in an error and wrote nothing.")                                          \
     X("writes_in_doubt", "dunlin_writes_in_doubt_total", NODE(writes_in_doubt),                    \
       "Writes that may or may not have happened.")                                                 \
+    X("flush_keys_spared", "dunlin_flush_keys_spared_total", NODE(flush_keys_spared),              \
+      "Keys that FLUSHDB or FLUSHALL has left, because they were written after it began.")         \
+    X("flushes_incomplete", "dunlin_flushes_incomplete_total", NODE(flushes_incomplete),           \
+      "Those commands that may have left older keys, also after their client had gone.")           \
     X("overload_refusals", "dunlin_overload_refusals_total", NODE(overload_refusals),              \
       "Requests refused because this node or a needed replica was overloaded.")                    \
     X("consensus_rounds", "dunlin_consensus_rounds_total", NODE(consensus_rounds),                 \

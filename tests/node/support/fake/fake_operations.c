@@ -94,8 +94,10 @@ static const struct key_page *list(struct node *node) {
     page = (struct key_page){.keys = keys, .is_last = true};
     for (uint32_t i = 0; i < node->entry_count; i++) {
         if (node->entries[i].object.size > 0)
-            keys[page.count++] = (struct paged_key){
-                full_key_split(buffer_bytes(&node->entries[i].key)), PAGED_UNSETTLED, 1};
+            keys[page.count++] =
+                (struct paged_key){.key = full_key_split(buffer_bytes(&node->entries[i].key)),
+                                   .state = PAGED_UNSETTLED,
+                                   .r = 1};
     }
     return &page;
 }

@@ -43,6 +43,7 @@ static const uint8_t ANSWERS[PEER_KIND_COUNT] = {
     [PEER_UPDATE] = PEER_UPDATE_REPLY,
     [PEER_LIST] = PEER_LIST_REPLY,
     [PEER_CENSUS] = PEER_CENSUS_REPLY,
+    [PEER_CLOCK] = PEER_CLOCK_REPLY,
 };
 
 /* What a node that holds nothing would answer. False when nothing is to be said. */
