@@ -84,14 +84,10 @@ function siblingsResolved(played) {
 /**
  * The tries to take a lock that another client had been granted, and that nobody had released.
  * @param {Played} played
- * @param {boolean} isLinearizable Which kind of keyspace is meant
- */
-function lockContests({operations, run}, isLinearizable) {
-  const tries = operations.filter(
-    ({command, key, at}) =>
-      command === "SET NX" && !!run.place(key, at)?.keyspace.linearizable === isLinearizable,
-  );
-  return tries.flatMap(grant => {
+  */
+function lockContests({operations}) {
+  const tries = operations.filter(({command}) => command === "SET NX");
+return tries.flatMap(grant => {
     if (grant.end !== "done") return [];
     const isOwn = (/** @type {Operation} */ one) => one.client === grant.client;
     const release = operations.find(
@@ -105,17 +101,14 @@ function lockContests({operations, run}, isLinearizable) {
 
 /** @param {Played} played */
 function lockGrantedTwice(played) {
-  const second = lockContests(played, false).find(one => one.end === "done");
+  const second = lockContests(played).find(one => one.end === "done");
   return played.data.figures.locks_held_twice > 0 && second?.until;
 }
 
 /** @param {Played} played */
 function lockWithstood(played) {
-  const {facts, verdict} = played.data,
-    tries = lockContests(played, true);
-  const attacked = facts.find(fact => fact[2] === FACT.fault)?.[0] ?? Infinity;
-  const hasHeld = verdict === "passed" && tries.every(one => one.end !== "done");
-  return hasHeld && tries.find(one => one.at > attacked)?.until;
+    const attacked = played.data.facts.find(fact => fact[2] === FACT.fault)?.[0] ?? Infinity;
+  return lockContests(played).find(one => one.at > attacked && one.end === "declined")?.until;
 }
 
 /** @type {Record<string, Challenge>} */
@@ -193,18 +186,18 @@ const CHALLENGES = {
   },
   play_lock: {
     title: "One lock, two holders",
-    task: "Each node has a client. Try to make two hold the same lock, in each kind of keyspace.",
+        task: "Each node has a client. Try to make two of them hold the same lock.",
     goals: [
-      ["An ordinary lock (lock0) is granted twice", lockGrantedTwice],
-      ["A linearizable one (cas:lock0) refuses all rivals, also after a fault", lockWithstood],
+      ["The lock is refused to a rival, also after a fault", lockWithstood],
+      ["The lock is granted twice", lockGrantedTwice],
     ],
     hint:
-      "A split will not do, but a lease lasts 50 minutes. Take both locks through a fallback. " +
-      "Set the clock of their first replica ahead, wait five seconds, and take both through it.",
+      "A split will not do, nor will one wrong clock, but the lease lasts only 50 minutes. Take " +
+      "the lock, set the clocks of all its replicas ahead, and take it through one of them.",
     lesson:
-      "One wrong clock can end an ordinary lease. A linearizable keyspace withstands that, but " +
-      "not many wrong clocks or lost disks, so guard what matters with fencing tokens.",
-  },
+      "A majority agrees on each grant, and a node whose clock stands alone steps aside. But " +
+      "several wrong clocks end a lease early, so guard what matters with fencing tokens.",
+},
 };
 
 /** @param {string} name Of a scenario, so perhaps a stranger's */

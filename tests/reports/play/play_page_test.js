@@ -65,13 +65,10 @@ const claims = {
     await player.reaches(1);
 
     await player.click("[value=play_lock]");
-    await player.select("#key", "cas:lock0");
-    await player.at("n3", "[data-send=setnx]", "#ahead");
+        await player.send("setnx", "n3");
     await player.send("setnx", "n4");
-    for (const node of ["n1", "n2", "n4", "n5"]) await player.at(node, "#ahead");
-    await player.click("#skip", "[data-send=setnx]");
-    assert.match(await player.text("#verdict"), /lock held twice/);
-    await player.reaches(0);
+    await player.at("n4", "#isolate", "#skip", "[data-send=setnx]", "#skip");
+await player.reaches(0);
   },
 
   async "other ways to a goal count, and a reload keeps the tick"(page) {
@@ -167,6 +164,7 @@ const claims = {
     const player = await open(page, "#preset=play_lock");
     await player.at("n3", "[data-send=setnx]", "#skip");
     assert.match(await player.text("#latest"), /Granted, as write #1\.$/);
+    for (const node of ["n2", "n3", "n4", "n5"]) await player.at(node, "#ahead");
     await player.at("n1", "#ahead", "#skip", "[data-send=setnx]", "#skip");
     assert.match(await player.text("#latest"), /Granted.*has not released it/);
   },

@@ -127,20 +127,13 @@ const SOLUTIONS = {
     await player.reaches(2);
   },
   async lock(player, {replicas, fallbacks}) {
-    for (const key of ["cas:lock0", "lock0"]) {
-      await player.select("#key", key);
-      for (const node of fallbacks) await player.send("setnx", node);
-    }
-    for (const node of replicas) {
-      await player.at(node);
-      if ((await player.text("#chosen")).includes("first")) break;
-    }
-    await player.click("#ahead");
+    for (const node of fallbacks) await player.send("setnx", node);
+    await player.at(replicas[0], "#ahead", "#skip");
     await player.reaches(0);
-    await player.click("[data-send=setnx]");
+    await player.send("setnx", replicas[1]);
     await player.reaches(1);
-    await player.select("#key", "cas:lock0");
-    await player.click("[data-send=setnx]");
+    for (const node of replicas.slice(1)) await player.at(node, "#ahead", "#skip");
+    await player.send("setnx", replicas[2]);
     await player.reaches(2);
   },
 };
