@@ -367,8 +367,10 @@ foreach(name like_redis_test types_like_redis_test applications_test limiters_te
     add_python_test(server/${name} server/tools/${name}.py ${dunlin})
     set_tests_properties(server/${name} PROPERTIES LABELS deep COST 2000)
 endforeach()
-add_python_test(server/failover_test server/tools/failover_test.py ${dunlin})
-set_tests_properties(server/failover_test PROPERTIES LABELS deep COST 2000)
+foreach(name failover_test lock_libraries_test)
+    add_python_test(server/${name} server/tools/${name}.py ${dunlin})
+    set_tests_properties(server/${name} PROPERTIES LABELS deep COST 2000)
+endforeach()
 # The manual's client program, which needs redis-py.
 add_python_test(docs/example_client server/tools/example_client_test.py ${dunlin})
 set_tests_properties(docs/example_client PROPERTIES LABELS deep)

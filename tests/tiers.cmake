@@ -23,7 +23,7 @@ set(timed ${timed_each_push} server/descriptors_test_with_threads
     server/suspended_machine_test_with_threads server/failover_test server/drills
     harness/real_verdicts_test harness/program_clients_test harness/program_hooks_test docs/recipes
     server/frameworks_test server/runbook_procedures_test server/topology_procedures_test
-    releases/open_unraised_directories_test server/help_examples_test)
+    releases/open_unraised_directories_test server/help_examples_test server/lock_libraries_test)
 label_tests(timed ${timed})
 set_tests_properties(${timed} PROPERTIES RUN_SERIAL ON COST 10000)
 

@@ -62,11 +62,14 @@ async function slidingWindow() {
 }
 
 async function semaphore() {
-  const place = new (require('redis-semaphore').Semaphore)(ioredis(), 'report', 1, {
-    lockTimeout: HOUR, acquireAttemptsLimit: 1,
-  });
+  const { Semaphore } = require('redis-semaphore');
+  const client = ioredis();
+  let place;
+  const lock = (name) => {
+    place = new Semaphore(client, name, 1, { lockTimeout: HOUR, acquireAttemptsLimit: 1 });
+    return place.tryAcquire();
+  };
   // _refresh() is what its own timer would call much later.
-  const lock = () => place.tryAcquire();
   return { lock, extend: () => place._refresh(), unlock: () => place.release().then(() => true) };
 }
 

@@ -15,6 +15,15 @@ function expect($found, $expected): bool
     return $found === $expected ?: throw new LogicException(json_encode([$found, $expected]));
 }
 
+// Makes the lock of a name once, because that object is its holder.
+function by_name(callable $make): callable
+{
+    $locks = [];
+    return function ($name) use ($make, &$locks) {
+        return $locks[$name] ??= $make($name);
+    };
+}
+
 // The cache is in database 1, and its locks are in database 0.
 function laravel(int $port): array
 {
@@ -29,11 +38,11 @@ function laravel(int $port): array
     ]);
     $store = (new RedisStore($redis, 'laravel_cache', 'cache'))->setLockConnection('default');
     $cache = new Repository($store);
-    $lock = $cache->lock('report', HOUR);
+    $lock = by_name(fn ($name) => $cache->lock($name, HOUR));
     return [
         'hit' => fn ($name) => (new RateLimiter($cache))->hit($name, HOUR) <= 100,
-        'lock' => fn () => $lock->get(),
-        'unlock' => fn () => $lock->release(),
+        'lock' => fn ($name) => $lock($name)->get(),
+        'unlock' => fn ($name) => $lock($name)->release(),
         'fill' => fn ($name) => expect([
             $cache->remember($name, HOUR, fn () => [1, 2]),
             $cache->putMany(['a' => 'one', 'b' => 'two'], HOUR),
@@ -61,12 +70,13 @@ function symfony(int $port): array
     require_once 'Symfony/Component/Lock/autoload.php';
     $redis = new Redis();
     $redis->connect('127.0.0.1', $port);
-    $lock = (new LockFactory(new LockStore($redis)))->createLock('report');
+    $factory = new LockFactory(new LockStore($redis));
+    $lock = by_name(fn ($name) => $factory->createLock($name, HOUR));
     return [
-        'lock' => fn () => $lock->acquire(),
-        'share' => fn () => $lock->acquireRead(),
-        'extend' => fn () => $lock->refresh() ?? $lock->isAcquired(),
-        'unlock' => fn () => $lock->release() ?? !$lock->isAcquired(),
+        'lock' => fn ($name) => $lock($name)->acquire(),
+        'share' => fn ($name) => $lock($name)->acquireRead(),
+        'extend' => fn ($name) => $lock($name)->refresh() ?? $lock($name)->isAcquired(),
+        'unlock' => fn ($name) => $lock($name)->release() ?? !$lock($name)->isAcquired(),
     ];
 }
 

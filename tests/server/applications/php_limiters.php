@@ -41,7 +41,7 @@ function sessions(int $port, string $prefix): array
         $said ??= $message;
     });
     foreach (['session.save_handler' => 'redis', 'session.use_cookies' => '0',
-              'session.save_path' => "tcp://127.0.0.1:$port?prefix=$prefix",
+              'session.save_path' => "tcp://127.0.0.1:$port" . ($prefix ? "?prefix=$prefix" : ''),
               'redis.session.locking_enabled' => '1', 'redis.session.lock_retries' => '1',
               'redis.session.lock_expire' => (string) HOUR] as $name => $value) {
         ini_set($name, $value);

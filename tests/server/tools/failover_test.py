@@ -144,14 +144,14 @@ class Partitions(Failover):
         self.programs = [Program(self, self.ports.values(), *command) for command in commands]
         for name in self.ports:
             self.await_successes()
-            self.nodes.cut_off, began = name, time.monotonic()
+            self.nodes.cut, began = {name}, time.monotonic()
             wait_until(lambda: self.nodes.info(name)["serves_clients"] == "no", "it is unready")
             noticed = time.monotonic()
             for one in self.programs:
                 wait_until(lambda: min(one.successes[-100:]) > max(one.failed_at, noticed),
                            f"{one.name} has left {name}")
                 print(f"partition: {one.name}: fails for {max(one.failed_at - began, 0):.1f} s")
-            self.nodes.cut_off = None
+            self.nodes.cut = set()
             self.await_health()
 
     def test_sentinel_clients(self):

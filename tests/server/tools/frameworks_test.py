@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """Libraries with their default settings, except for Rails' read_timeout, against three real
-nodes with the keyspaces of `dunlin init --linearizable`. Needs `scripts/install deep`.
+nodes with the settings of `dunlin init`. Needs `scripts/install deep`.
 
     tests/server/tools/frameworks_test.py build/release/bin/dunlin OnDunlin OnRedis
 
@@ -8,10 +8,8 @@ The programs serve the requests of limiters_test.py. Also, "fill a" puts entries
 "empty a" checks them and clears it, and "share a" takes a lock for reading.
 """
 import unittest
-from pathlib import Path
 
 import limiters_test as base
-import yaml
 from real_cluster import ClusterTest, ask
 
 
@@ -69,11 +67,7 @@ class OnRedis(Libraries, base.WithRedis, ClusterTest):
 
 
 class OnDunlin(Libraries, base.WithDunlin, ClusterTest):
-    def settings(self):
-        self.dunlin("init", *["127.0.0.1"] * 3, "--linearizable", "--out", f"{self.directory}/init")
-        file = yaml.safe_load(Path(self.directory, "init/n1.yaml").read_text())
-        chosen = {key: file[key] for key in ("keyspaces", "databases")}
-        return yaml.safe_dump(yaml.safe_load(base.SETTINGS) | chosen)
+    pass
 
 
 if __name__ == "__main__":

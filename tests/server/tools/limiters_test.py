@@ -13,17 +13,24 @@ import select
 import signal
 import subprocess
 import unittest
+from pathlib import Path
 
+import yaml
 from applications_test import INSTALLED, INTERPRETERS, PROGRAMS, SETTINGS, count_errors
 from real_cluster import PATIENCE_SECONDS, ClusterTest, ask, wait_until
 from redis_server import start_redis
 
 LIMIT = 100
-SETTINGS += """scripts: true
-keyspaces:
-  - {name: default, n: 3}
-  - {name: cas, prefix: "cas:", n: 3, linearizable: true, atomicity: best_effort}
-"""
+
+
+def initial_settings(test):
+    """A file of `dunlin init`, without the logins and without what places a node."""
+    test.dunlin("init", *["127.0.0.1"] * 3, "--out", f"{test.directory}/init")
+    file = yaml.safe_load(Path(test.directory, "init/n1.yaml").read_text())
+    for key in ("node", "directory", "listen", "listen_peers", "cluster", "members", "password",
+                "users"):
+        del file[key]
+    return yaml.safe_dump(file)
 
 
 class Program:
@@ -70,7 +77,7 @@ class Libraries:
         self.check(self.limit, "php_limiters.php", "laravel")
 
     def test_laravel_throttle(self):
-        self.check(self.limit, "php_limiters.php", "laravel-throttle", prefixes=["cas:"])
+        self.check(self.limit, "php_limiters.php", "laravel-throttle")
 
     def test_redlock(self):
         self.check(self.lock, "node_limiters.js", "redlock")
@@ -126,9 +133,10 @@ class WithRedis:
 
 
 class WithDunlin:
-    def check(self, use, program, library, prefixes=("plain:", "cas:")):
-        """Any keyspace will do without faults. Then each node dies once, also the key's owner."""
-        cluster = self.cluster(3, self.settings())
+    def check(self, use, program, library, prefixes=("cas:", "")):
+        """Each prefix is used without faults. With the last one, each node then dies once, also the
+        key's owner."""
+        cluster = self.cluster(3, SETTINGS + initial_settings(self))
         ports = {name: clients for name, (clients, _) in cluster.ports.items()}
         for port in ports.values():
             wait_until(lambda: ask(port, "KEYS", "*") == [], "the cluster has its version")
@@ -164,8 +172,7 @@ class OnRedis(Libraries, Uses, WithRedis, ClusterTest):
 
 
 class OnDunlin(Libraries, Uses, WithDunlin, ClusterTest):
-    def settings(self):
-        return SETTINGS
+    pass
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""Relays between real nodes, so that a test can cut one off from its peers but not its clients."""
+"""Relays between real nodes, so that a test can break their links but not those of clients."""
 import contextlib
 import os
 import socket
@@ -25,11 +25,12 @@ def in_background(function, *arguments):
 
 
 class DividedCluster(Cluster):
-    """While `cut_off` names a node, no byte passes between it and its peers."""
+    """No byte passes a link that has all nodes of `cut` among its ends. So one name cuts that node
+    off from its peers, and two names break the link between them."""
 
     def __init__(self, *arguments):
         super().__init__(*arguments)
-        self.cut_off = None
+        self.cut = set()
         self.relays = {name: socket.create_server(("127.0.0.1", 0)) for name in self.ports}
         for name in self.ports:
             in_background(self.accept, name)
@@ -46,8 +47,8 @@ class DividedCluster(Cluster):
         while True:
             near, (_, port) = self.relays[name].accept()
             try:
-                ends = [name] + [one for one, process in list(self.processes.items())
-                                 if is_dialled_by(process.pid, port)]
+                ends = {name} | {one for one, process in list(self.processes.items())
+                                 if is_dialled_by(process.pid, port)}
                 far = socket.create_connection(("127.0.0.1", self.ports[name][1]))
             except OSError:
                 near.close()
@@ -59,7 +60,7 @@ class DividedCluster(Cluster):
         with source, contextlib.suppress(OSError):
             source.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             while data := source.recv(65536):
-                while self.cut_off in ends:
+                while set() < self.cut <= ends:
                     time.sleep(0.05)
                 target.sendall(data)
         with contextlib.suppress(OSError):
