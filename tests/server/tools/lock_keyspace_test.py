@@ -85,9 +85,9 @@ class New(Locks):
 
     def test_refusals_name_the_flag_and_a_running_cluster_can_do_the_same(self):
         cluster = self.cluster(1, SETTINGS)
-                with self.assertRaisesRegex(ReplyError, "`--linearizable`.* in a running cluster"):
+        with self.assertRaisesRegex(ReplyError, "`--linearizable`.* in a running cluster"):
             ask(cluster.port, "WATCH", "a")
-self.dunlin("cluster", "keyspace", "default", "linearizable=true", "atomicity=best_effort",
+        self.dunlin("cluster", "keyspace", "default", "linearizable=true", "atomicity=best_effort",
                     "--now", "--wait", "--address", cluster.address)
         self.assert_every_key_is_linearizable(cluster.port)
 
