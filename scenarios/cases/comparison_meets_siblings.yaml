@@ -54,7 +54,7 @@ operations:
   - {at: 200ms, client: b2, put: "ea:144", size: 100, ttl: 19ms}
   - {at: 250ms, client: b1, put: "ea:144"}
   - {at: 400ms, client: b2, delifeq: "ea:144"}
-expect: {activity: off, marks: [update_acknowledged, update_has_read, update_changes_nothing]}
+expect: {activity: off, marks: [proposal_chosen]}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

@@ -1,8 +1,11 @@
-# With r: 1 the first replica's own answer is enough for INCR, and not for SET NX.
+# With r: 1 the first replica's own answer is enough for INCR, and not for SET NX without a ballot.
 # proof: tests/planted/condition_reads_r_only.patch
 name: condition_reads_r_only
 duration: 1s
-cluster: {nodes: 3, keyspace: {n: 3, r: 1, w: 1, sloppy: false, dw: 0}}
+cluster:
+  nodes: 3
+  keyspace: {n: 3, r: 1, w: 1, sloppy: false, dw: 0}
+  node_settings: [{nodes: all, old_program: true}]
 clients: [{name: client, keys: 1}]
 operations:
   - {at: 500ms, client: client1, setnx: k0, reply: ok}

@@ -1,4 +1,4 @@
-# Only n4 has a strict DEL when consensus begins. A round that heard only the other two replicas
+# Only n4 has a strict SET when consensus begins. A round that heard only the other two replicas
 # would store the old value again at a later ballot (regular_reads).
 # proof: engine/node/coordinator/quorum/route.c
 # - if (keyspace_is_in_changeover(place->keyspace))
@@ -17,7 +17,7 @@ clients:
   - {name: c, count: 3, key_prefix: k, keys: 1}
 operations:
   - {at: 500ms, client: c1, node: n1, set: k0}
-  - {at: 1600ms, client: c2, node: n4, remove: k0}
+  - {at: 1600ms, client: c2, node: n4, set: k0}
   - {at: 1620ms, client: c3, node: n3, incr: k0}
   - {at: 2800ms, client: c1, node: n2, get: k0}
 faults:

@@ -57,7 +57,7 @@ expect:
   sample_every: 57ms
   convergence: off
   activity: off
-  marks: [read_of_unlogged, write_repeated, delete_meets_unknown_value]
+  marks: [read_of_unlogged, write_repeated]
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

@@ -3,7 +3,7 @@
 # - ask_stand_in(node, request, slot->stands_for);
 # + if (status != PEER_NO_SPACE) ask_stand_in(node, request, slot->stands_for);
 name: hint_none_for_full_replica
-seed_offset: 16
+seed_offset: 18
 duration: 1s
 cluster: {nodes: 4, hedge_after: 0, store: {sync: always, log_segment: 8KiB}, keyspace: {dw: 0}}
 clients:

@@ -12,5 +12,5 @@ cluster:
   keyspace: {dw: 0}
   store: {sync: always}
 clients:
-  - {count: 2, start: 500ms, rate: 20, keys: 2, timeout: 4s, pipelined: true, mix: {set: 1, setnx: 1}}
+  - {count: 2, start: 500ms, rate: 20, keys: 2, timeout: 4s, pipelined: true, mix: {set: 1, persist: 1}}
 expect: {marks: [update_changes_nothing]}

@@ -14,5 +14,5 @@ cluster:
 network: {link: {latency: 4ms}}
 clients:
   - {name: app, count: 5, keys: 1, key_prefix: lock, application: lock, ttl: 50min, failover: false}
-  operations:
+operations:
   - {at: 2s, client: app1, node: n1, get: lock0}

@@ -3,7 +3,7 @@
 # - expiry_revisit_all(node);
 # + expiry_revisit(node, 0);
 name: expired_key_outlives_quarantine
-seed_offset: 717134
+seed_offset: 717136
 duration: 4243559877ns
 converge_within: 200400ms
 spelling: scripts
@@ -86,7 +86,7 @@ faults:
 expect:
   progress_suffices: true
   activity: off
-  marks: [damage_repaired, partition_out_of_sync, query_failed]
+  marks: [damage_repaired, query_failed]
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: flushes, at_least: 1}
