@@ -94,7 +94,8 @@ static void answer_call(struct answering *answering, const struct update_step *s
     call->words =
         (struct words){answering->words.items, reader.failed ? 0 : answering->words.count};
     call->protocol = (allowed & CALL_IN_RESP3) != 0 ? RESP_3 : RESP_2;
-    call->allowed = allowed & ~(answering->lacks_consensus ? CALL_HAS_COLLECTIONS : 0U);
+    bool lacks_ballot = answering->lacks_consensus && update_step_writes(step);
+    call->allowed = allowed & ~(lacks_ballot ? CALL_HAS_COLLECTIONS : 0U);
     call->now = (allowed & CALL_BY_OWN_CLOCK) != 0 ? call->runner->terms.wall : answering->asked_at;
     call->only_reads = !update_step_writes(step);
     key_command_run(call);

@@ -65,6 +65,19 @@ static void two_owners_grant_one_lock_and_lose_no_field(void **state) {
     ASSERT_REPLY(cluster, third, "HLEN k", ":2");
 }
 
+/* That update replaces nothing, and so takes no ballot. */
+static void a_transaction_reads_a_hash_and_extends_its_life(void **state) {
+    (void)state;
+    start(2);
+    ASSERT_REPLY(cluster, third, "HSET k f v", ":1");
+    ASSERT_REPLY(cluster, third, "MULTI", "+OK");
+    ASSERT_REPLY(cluster, third, "HGET k f", "+QUEUED");
+    ASSERT_REPLY(cluster, third, "EXPIRE k 100", "+QUEUED");
+    ASSERT_REPLY(cluster, third, "EXEC", "[v, :1]");
+    ASSERT_REPLY(cluster, third, "HSET k g w", ":1");
+    ASSERT_REPLY(cluster, third, "PERSIST k", ":1");
+}
+
 static void one_of_three_deletes_counts_the_key(void **state) {
     (void)state;
     start(2);
@@ -154,6 +167,7 @@ static void a_replica_that_falls_silent_gets_a_hint(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_teardown(two_owners_grant_one_lock_and_lose_no_field, tear_down),
+        cmocka_unit_test_teardown(a_transaction_reads_a_hash_and_extends_its_life, tear_down),
         cmocka_unit_test_teardown(one_of_three_deletes_counts_the_key, tear_down),
         cmocka_unit_test_teardown(a_refresh_with_a_later_ballot_does_not_undo_a_logout, tear_down),
         cmocka_unit_test_teardown(a_delete_needs_neither_the_owner_nor_a_majority, tear_down),
