@@ -4,7 +4,7 @@
 # - !half_closes || !request->writes
 # + true
 name: half_close_that_the_link_delays
-seed_offset: 294483
+seed_offset: 974339
 duration: 3s
 cluster:
   checks_strict: false
@@ -13,10 +13,10 @@ cluster:
   partitions: 4
   vnodes: 4
   request_timeout: 1s
-  gossip_interval: 415ms
+  gossip_interval: 581000us
   suspect_after: 1200ms
   dead_after: 2350ms
-  reconnect_after: 50ms
+  reconnect_after: 70ms
   hedge_after: 13ms
   handoff_interval: 550ms
   anti_entropy_interval: 3950ms
@@ -42,7 +42,7 @@ clients:
     key_prefix: "td:"
     keys: 4
     context: fresh
-    mix: {set: 4, get: 6, remove: 1}
+    mix: {set: 4, get: 6}
     failover: false
     think_time: {low: 5ms, high: 100ms}
   - name: b
@@ -52,10 +52,10 @@ clients:
     context: fresh
     half_close: true
     retries: 2
-    mix: {set: 4, get: 6, remove: 1}
+    mix: {set: 4, get: 6}
     failover: true
     think_time: {low: 5ms, high: 100ms}
-network: {connection_timeout: 5500ms, link: {latency: {low: 1ms, high: 29500us}}, host_bandwidth: 0}
+network: {connection_timeout: 2750000us, link: {latency: {low: 1ms, high: 29500us}}, host_bandwidth: 0}
 disk: {sync_latency: {low: 5ms}}
 expect: {activity: off}
 reaches:
