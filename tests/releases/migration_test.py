@@ -105,7 +105,7 @@ class IgnoredSettings(Stored):
             self.cluster.await_health()
             for node in nodes:
                 with self.assertRaisesRegex(Refused, "linearizable"):
-                    node.ask("HSET", "cas:hash", "field", 1)
+                    node.ask("WATCH", "cas:key")
 
 
 class Databases(Stored):

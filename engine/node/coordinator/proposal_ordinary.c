@@ -17,16 +17,22 @@ enum { PASSES_WITHOUT_LEAD = 2, LONGEST_LEAD_DIVISOR = 8 /* of request_timeout *
 
 /* --- the quorum ------------------------------------------------------------------------------- */
 
-static void add_centre_of(struct node *node, struct request *proposal, uint32_t member) {
+/* Unless too few are up there. */
+static void add_centre(struct node *node, struct request *proposal, uint8_t centre, bool writes) {
     struct quorum *quorum = &proposal->round.quorum, wider = *quorum;
+    quorum_add_centre(&wider, centre, writes);
+    if (route_write_obstacle(node, &wider, proposal->began) == NULL &&
+        route_read_obstacle(node, &wider, proposal->began) == NULL)
+        *quorum = wider;
+}
+
+static void add_centre_of(struct node *node, struct request *proposal, uint32_t member) {
+    const struct quorum *quorum = &proposal->round.quorum;
     uint32_t place = 0;
     while (place < quorum->n && !bytes_equal(node->members[quorum->list[place]].datacentre,
                                              node->members[member].datacentre))
         place++;
-    quorum_add_centre(&wider, quorum->centres.of[place < quorum->n ? place : 0]);
-    if (route_write_obstacle(node, &wider, proposal->began) == NULL &&
-        route_read_obstacle(node, &wider, proposal->began) == NULL)
-        *quorum = wider;
+    add_centre(node, proposal, quorum->centres.of[place < quorum->n ? place : 0], true);
 }
 
 static void add_centres_of(struct node *node, struct request *proposal,
@@ -42,12 +48,17 @@ static void add_centres_of(struct node *node, struct request *proposal,
     }
 }
 
-/* With `w: local`, a client's plain reads and writes meet only in its own data centre. So a round
- * also waits for most of the replicas there, while they are up. */
+/* With `w: local`, a plain write or a DEL is on most of the replicas of one data centre. So a
+ * prepare waits for as many in each, unless one has kept it waiting in vain. The votes come from as
+ * many in the clients' data centres, whose local reads must find the value. */
 void ordinary_add_centres(struct node *node, struct request *proposal) {
     const struct keyspace *keyspace = proposal->round.quorum.keyspace;
     if (keyspace->before.w_place != QUORUM_LOCAL && keyspace->after.w_place != QUORUM_LOCAL)
         return;
+    for (uint8_t i = 0;
+         !proposal->proposal->ordinary.has_timed_out && i < proposal->round.quorum.centres.count;
+         i++)
+        add_centre(node, proposal, i, false);
     add_centres_of(node, proposal, &proposer_of(proposal)->round);
     add_centres_of(node, proposal, &proposer_of(proposal)->waiting);
 }

@@ -36,7 +36,9 @@ static enum peer_status peer_status_of(enum operation_status status) {
 
 static bool is_stopped_by_loss(const struct node *node, const struct request *request) {
     struct placement place = placement_of(node, buffer_bytes(&request->key));
-    return loss_stops_key(node, &place);
+    bool takes_ballot =
+        request->kind == REQUEST_UPDATE && request->round.quorum.wished.takes_ballot;
+    return (takes_ballot || place.keyspace->config.linearizable) && loss_stops_key(node, &place);
 }
 
 void request_fail(struct node *node, struct request *request, enum operation_status status,

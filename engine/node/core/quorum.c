@@ -155,13 +155,14 @@ static void choose_for_write(const struct placement *place, struct quorum *plan)
     plan->w = plan->w > sum ? plan->w : sum;
 }
 
-void quorum_add_centre(struct quorum *quorum, uint8_t centre) {
+void quorum_add_centre(struct quorum *quorum, uint8_t centre, bool writes) {
     bool moves = quorum->sides[0].owners != 0;
     uint32_t was = moves ? quorum->sides[0].owners : quorum_owners(quorum);
     uint32_t will = moves ? quorum->sides[1].owners : was;
     quorum->centres.r[centre] = most_there(quorum, QUORUM_EACH, quorum->readers, centre);
-    quorum->centres.w[centre] =
-        write_quorum_there(quorum, QUORUM_EACH, was, QUORUM_EACH, will, centre);
+    if (writes)
+        quorum->centres.w[centre] =
+            write_quorum_there(quorum, QUORUM_EACH, was, QUORUM_EACH, will, centre);
 }
 
 /* --- all of it -------------------------------------------------------------------------------- */

@@ -19,7 +19,6 @@ SCENARIOS = pathlib.Path(__file__).resolve().parents[3] / "scenarios"
 SHORT = {
     "capacity_with_a_node_down": "within 10 ms",
     "cart_in_two_regions": "cart_items_missing",
-    "lock_in_a_linearizable_keyspace": "locks_held_twice",
     "lock_with_set_nx": "locks_held_twice",
     "losing_a_rack": "writes_lost",
     "lost_updates": "lost_concurrency",

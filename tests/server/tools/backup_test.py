@@ -513,7 +513,7 @@ class MembersDown(BackupTest):
         self.assertEqual(new.contents(), expected)
 
     def test_a_replica_that_may_have_lost_its_copy_counts_as_missing(self):
-        cluster = self.cluster(3)
+        cluster = self.cluster(3, "keyspaces: [{name: default, dw: 0}]\n")
         self.write(cluster, "k")
         cluster.kill("n3")
         self.create(cluster)

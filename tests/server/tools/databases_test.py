@@ -151,21 +151,21 @@ class Operation(Databases):
         client = self.enterContext(Client(cluster.port))
         self.assert_says(client, "SELECT 1; SET k v", ["UNSUPPORTED", "REFUSED"])
         self.turn_on(cluster)
-        self.assert_says(client, "SELECT 1; SET p:k v; HSET h f v", ["UNSUPPORTED"])
+        self.assert_says(client, "SELECT 1; SET p:k v; WATCH h; UNWATCH", ["UNSUPPORTED"])
 
         def change(*words):
             self.dunlin("cluster", "keyspace", *words, "--now", "--wait", "--address",
                         cluster.address)
 
         change("exact", "database=1", "linearizable=true")
-        self.assert_says(client, "HSET h f v; FLUSHDB; SELECT 2; HSET h f v; FLUSHDB",
-                         [1, "REFUSED", "UNSUPPORTED"])
+        self.assert_says(client, "WATCH h; UNWATCH; FLUSHDB; SELECT 2; WATCH h; UNWATCH; FLUSHDB",
+                         ["REFUSED", "UNSUPPORTED"])
         self.assertIn("from two keyspaces", self.dunlin("cluster", "keyspace", "pages", "prefix=p:",
                                                         "--address", cluster.address, code=1))
         change("pages", "prefix=p:", "n=2", "linearizable=false")
-        self.assert_says(client, "SELECT 1; HSET p:h f v; GET p:k", ["UNSUPPORTED", b"v"])
+        self.assert_says(client, "SELECT 1; WATCH p:h; UNWATCH; GET p:k", ["UNSUPPORTED", b"v"])
         change("pages", "linearizable=true")
-        self.assert_says(client, "HSET p:h f v; SELECT 0; HSET p:h f v", [1, 1])
+        self.assert_says(client, "WATCH p:h; UNWATCH; SELECT 0; WATCH p:h; UNWATCH", [])
 
     def test_the_tools_carry_databases(self):
         exact = "  - {name: exact, database: 2, linearizable: true, atomicity: best_effort}\n"

@@ -237,9 +237,14 @@ class LossesTest(ClusterTest):
         wait_until(lambda: ask_all(self.nodes.port, [("SET", key, "v") for key in KEYS]), "written")
         self.swap_directories("n3")
         wait_until(lambda: self.total("partitions_with_losses") > 0, "the loss is reported")
-        ask_all(self.nodes.port, [("SET", key, "new", "NX") for key in KEYS + LOCKS])
+        ask_all(self.nodes.port, [("SET", key, "new") for key in KEYS + LOCKS
+                                  if ask(self.nodes.port, "GET", key) is None])
+        with self.assertRaisesRegex(ReplyError, "data was lost"):
+            ask_all(self.nodes.port, [("SET", key, "newer", "NX") for key in KEYS])
         self.dunlin("export", export, *self.at, code=3)
         self.swap_directories("n3")
+        wait_until(lambda: self.total("partitions_with_losses") > 0, "the loss is reported again")
+        self.dunlin("cluster", "accept-loss", "--yes", *self.at)
         self.dunlin("import", export, "--keep-existing", *self.at, code=3)
         self.assertEqual((self.values(KEYS), self.values(LOCKS)), ({b"v"}, {b"new"}))
 

@@ -68,8 +68,15 @@ class Nodes(Types):
         self.assertEqual(ask(new.port, "SCAN", 0, "TYPE", "zset", "COUNT", 99)[1], [b"cas:ranks"])
 
         plain = self.cluster(1, "keyspaces: [{name: default}]\n")
-        said = self.dunlin("import", export, "--address", plain.address, code=3)
-        for line in ("`linearizable: true`", "(hash): cas:cart", "(set): cas:tags", "imported 1 "):
+        for words, count in (["import"], 5), (["import", "--keep-existing"], 4):
+            said = self.dunlin(*words, export, "--address", plain.address)
+            self.assertIn(f"imported {count} keys", said)
+            self.expect_all(plain.port)
+            ask(plain.port, "DEL", "cas:cart", "cas:full", "cas:tags", "cas:ranks")
+
+        strict = self.cluster(1, "keyspaces: [{name: default, strict: true}]\n")
+        said = self.dunlin("import", export, "--address", strict.address, code=3)
+        for line in ("best_effort`", "(hash): cas:cart", "(set): cas:tags", "imported 1 "):
             self.assertIn(line, said)
 
     def test_an_import_that_does_not_fit_or_breaks_off_leaves_the_key_alone(self):
@@ -128,15 +135,14 @@ class Nodes(Types):
         self.assertIn('"collections":[{"type":"hash","fields":["milk","tea"],"values":["2","1"]}]',
                       self.dunlin(*dump, "--json"))
 
-    def test_they_can_be_exported_and_deleted_when_their_keyspace_has_changed(self):
+    def test_they_stay_when_their_keyspace_has_changed(self):
         cluster = self.as_init_makes_it(1)
         at = ("--address", cluster.address)
         ask(cluster.port, "SADD", "cas:s", "a")
         said = self.dunlin("cluster", "keyspace", "cas", "linearizable=false", *at)
         self.assertIn("hashes and sets", said)
         self.dunlin("cluster", "commit", "--wait", *at)
-        with self.assertRaisesRegex(ReplyError, "linearizable: true"):
-            ask(cluster.port, "SMEMBERS", "cas:s")
+        self.assertEqual(ask(cluster.port, "SMEMBERS", "cas:s"), [b"a"])
         with self.assertRaisesRegex(ReplyError, "WRONGTYPE"):
             ask(cluster.port, "GET", "cas:s")
         self.assertEqual(ask(cluster.port, "PEXPIREAT", "cas:s", YEAR_3000), 1)
@@ -150,8 +156,9 @@ class FromRedis(Types):
         ask_all(redis, [*WRITES, ("SADD", "cas:over", "more", *MEMBERS), ("HSET", "h", "f", "v")])
         said = self.dunlin("import", "--from-redis", f"127.0.0.1:{redis}", "--address",
                            cluster.address, code=3)
-        for line in ("4097 fields, the most is 4096): cas:over", "(hash): h", "imported 5 keys"):
+        for line in ("4097 fields, the most is 4096): cas:over", "imported 6 keys"):
             self.assertIn(line, said)
+        self.assertEqual(ask_all(cluster.port, [("HGET", "h", "f"), ("DEL", "h")]), [b"v", 1])
         self.expect_all(cluster.port, slack=60000)
         ask(redis, "FLUSHALL")
         exported = subprocess.check_output([DUNLIN, "export", "-", "--address", cluster.address],

@@ -20,10 +20,11 @@ bool key_plan_is_allowed(struct session *session, const struct key_plan *plan,
     /* Conditions are exact only once the keyspace has become linearizable on all nodes. */
     if (!plan->is_conditional || node_weaker_keyspace_of(session->node, plan->key)->linearizable)
         return true;
-    return key_allows_best_effort(session, plan->key,
-                                  plan->has_calls ? "a script, or a change of a part of a value,"
-                                                  : "a conditional write",
-                                  problem);
+    return key_allows_best_effort(
+        session, plan->key,
+        plan->has_calls ? "beside plain writes, a script or a change of a part of a value"
+                        : "beside plain writes, a conditional write",
+        problem);
 }
 
 static void refuse(struct session *session, struct reply_slot *slot, const struct buffer *problem) {

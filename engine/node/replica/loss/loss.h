@@ -127,7 +127,7 @@ struct keyspace_losses loss_of_member(const struct node *node, uint32_t member, 
 bool loss_covers_key(const struct node *node, const struct placement *place, struct bytes key);
 /* Whether the member has a hole in this keyspace and partition, as far as the node knows. */
 bool loss_has_hole(const struct node *node, const struct placement *place, uint32_t member);
-/* Whether most replicas of a linearizable key have a hole there. */
+/* Whether most replicas of the key have a hole there, so that no ballot succeeds. */
 bool loss_stops_key(const struct node *node, const struct placement *place);
 /* A replica that has lost its ceiling must hear those of all other replicas. */
 bool loss_knows_promises(const struct node *node, const struct placement *place);

@@ -160,7 +160,7 @@ bool loss_has_hole(const struct node *node, const struct placement *place, uint3
 
 bool loss_stops_key(const struct node *node, const struct placement *place) {
     uint32_t holes = 0, given_up = 0;
-    for (uint32_t i = 0; place->keyspace->config.linearizable && i < place->n; i++) {
+    for (uint32_t i = 0; i < place->n; i++) {
         bool is_given_up = member_parting(node, place->list[i]) == MEMBER_IS_LOST;
         if ((place->was >> i & 1) == 0)
             continue;

@@ -174,7 +174,7 @@ void status_verdict_print(const struct screen *screen, const struct cluster_view
     }
     uint32_t up = 0;
     for (uint32_t i = 0; i < view->node_count; i++)
-        up += view->copies.members[i].serves;
+        up += view->copies.members[i].serves && !view->nodes[i].has_lone_clock;
     fprintf(screen->file, "  %u of %u nodes serve\n", up, view->node_count);
     print_lone_clocks(screen->file, view);
     if (view->unit == FAILS_HOST)
