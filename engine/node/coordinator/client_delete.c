@@ -56,13 +56,12 @@ bool delete_has_heard_enough(struct node *node, const struct request *request) {
            (quorum_round_slots(round, SLOT_ASKED) & delete_other_owner(node, request)) == 0;
 }
 
-/* A SET would turn to fallbacks now. Without any, the write needs the silent replicas too. */
-static bool has_waited_enough(struct node *node, const struct request *request) {
+/* A silent owner is awaited as long as a hedge, and the replicas that are needed for half of the
+ * time. */
+static bool has_waited_enough(const struct node *node, const struct request *request) {
     bool is_hedged = node->config.hedge_after.nanoseconds != 0 && request_is_hedged(request);
     return instant_reached(node->now, request_halfway(request)) ||
-           (is_hedged &&
-            (meets_earlier_writes(&request->round) ||
-             route_fallbacks(node, &request->round.quorum, request->began, false) != 0));
+           (is_hedged && meets_earlier_writes(&request->round));
 }
 
 /* A DEL that has heard too few may be older than an acknowledged SET. So it may be repeated like

@@ -1,5 +1,6 @@
 /* Updates while clients compete, clocks run on, and nodes fail. */
 #include "engine/data/stored_formats.h"
+#include "engine/node/core/view.h"
 #include "tests/node/support/whole/small_lines.h"
 
 #include <setjmp.h>
@@ -27,6 +28,7 @@ static void configure(struct node_config *config) {
         members[i].datacentre = bytes_of_text(i < 2 ? "east" : "west");
     config->members = members;
     config->handoff_interval = duration_of_seconds(5);
+    config->hedge_after = duration_of_milliseconds(50);
 }
 
 static struct small_cluster *create(struct keyspace_texts wanted) {
@@ -219,6 +221,22 @@ static void with_w_local_both_data_centres_count_and_one_grants(void **state) {
     small_cluster_destroy(cluster);
 }
 
+/* Fallbacks would not know of a ballot that undoes it. */
+static void a_delete_waits_for_slow_replicas_and_then_settles_for_fallbacks(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create((struct keyspace_texts){0});
+    uint32_t first = at(cluster, 0);
+    ASSERT_REPLY(cluster, first, "SET k v", "+OK");
+    for (uint32_t place = 1; place < 3; place++)
+        small_cluster_hold_disk(cluster, at(cluster, place), true);
+    struct node *node = small_cluster_node(cluster, first);
+    struct instant began = node_now(node);
+    ASSERT_REPLY(cluster, first, "DEL k", ":1");
+    assert_true(2 * duration_between(began, node_now(node)).nanoseconds >=
+                node_configuration(node)->request_timeout.nanoseconds);
+    small_cluster_destroy(cluster);
+}
+
 static void an_update_whose_owner_is_lost_goes_to_no_other(void **state) {
     (void)state;
     struct small_cluster *cluster = create((struct keyspace_texts){.sloppy = "false"});
@@ -315,6 +333,7 @@ int main(void) {
         cmocka_unit_test(both_sides_of_a_partition_count_and_one_grants),
         cmocka_unit_test(a_grant_is_on_most_owners_whatever_w_is),
         cmocka_unit_test(with_w_local_both_data_centres_count_and_one_grants),
+        cmocka_unit_test(a_delete_waits_for_slow_replicas_and_then_settles_for_fallbacks),
         cmocka_unit_test(an_update_whose_owner_is_lost_goes_to_no_other),
         cmocka_unit_test(an_owner_that_cannot_apply_it_is_passed_over),
         cmocka_unit_test(no_increment_fails_while_the_owners_restart_in_turn),

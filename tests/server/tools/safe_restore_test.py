@@ -53,7 +53,7 @@ class SafeRestoreTest(ClusterTest):
 
     def test_all_needs_are_named_before_anything_is_written(self):
         self.prepare("databases: 16\n" + keyspace("linearizable: true"),
-                     "databases: 1\nlimits: {key: 16B, value: 1KiB}\n",
+                     "databases: 1\nlimits: {key: 16B, value: 1KiB}\n" + keyspace("strict: true"),
                      ("SET", "k" * 17, "v" * 1025),
                      ("HSET", "hash", "field", "v"), ("SELECT", 3), ("SET", "third", "v"))
         self.assertRegex(self.restore(code=1), "(?s)`databases` of at least 4.*"
