@@ -64,6 +64,11 @@ static bool may_have_agreeing_hosts(const struct history *history, uint32_t node
                            narrowest_gap);
 }
 
+/* The node itself is on the side of those that are near. */
+static bool outnumbers(struct node_set far, struct node_set near) {
+    return node_set_count(far) > node_set_count(near) + 1;
+}
+
 bool clock_may_stand_alone(const struct history *history, uint32_t node, uint64_t begun) {
     if (!truth_clock_has_run(history, node) ||
         (truth_clock_spread(history) < SURELY_NEAR &&
@@ -72,30 +77,33 @@ bool clock_may_stand_alone(const struct history *history, uint32_t node, uint64_
     uint64_t settling = uptime_settling_time(history);
     uint64_t lately = begun > settling ? begun - settling : 0;
     struct node_set witnesses = witnesses_of(history, node), far = {0};
-    uint32_t linked = 0, linked_and_near = 0;
+    struct node_set linked = {0}, near = {0};
     for (uint32_t other = 0; node_set_next(witnesses, &other); other++) {
         node_set_put(&far, other, may_seem_far(history, node, other, 0));
         if (uptime_contact(history, node, other, begun) != CONTACT_LINKED ||
             history->truth.uptime->nodes[other].removed_at != UINT64_MAX)
             continue;
-        bool has_told = uptime_contact(history, node, other, lately) == CONTACT_LINKED;
-        if (has_told && !node_set_has(far, other))
-            return false;
-        linked++;
-        linked_and_near += has_told && !may_seem_far(history, node, other, lately);
+        node_set_add(&linked, other);
+        node_set_put(&near, other,
+                     uptime_contact(history, node, other, lately) == CONTACT_LINKED &&
+                         !may_seem_far(history, node, other, lately));
     }
-    return (linked == 0 || linked_and_near < linked) && may_have_agreeing_hosts(history, node, far);
+    bool may_have_no_support = node_set_includes(far, near) &&
+                               (node_set_is_empty(linked) || !node_set_equal(near, linked));
+    return (may_have_no_support || outnumbers(node_set_minus(far, near), near)) &&
+           may_have_agreeing_hosts(history, node, far);
 }
 
 bool clock_may_stay_alone(const struct history *history, uint32_t node, struct node_set members) {
     struct node_set witnesses = node_set_common(witnesses_of(history, node), members);
     if (!truth_clock_has_run(history, node))
         return false;
-    for (uint32_t other = 0; node_set_next(witnesses, &other); other++) {
-        if (!may_seem_far(history, node, other, UINT64_MAX))
-            return false;
-    }
-    return has_pair_within(history, witnesses, UINT64_MAX, MAY_BE_NEAR, narrowest_gap);
+    struct node_set near = {0};
+    for (uint32_t other = 0; node_set_next(witnesses, &other); other++)
+        node_set_put(&near, other, !may_seem_far(history, node, other, UINT64_MAX));
+    struct node_set far = node_set_minus(witnesses, near);
+    return (node_set_is_empty(near) || outnumbers(far, near)) &&
+           has_pair_within(history, far, UINT64_MAX, MAY_BE_NEAR, narrowest_gap);
 }
 
 bool clocks_may_refuse(const struct history *history, const struct ended_request *request,
@@ -109,7 +117,19 @@ bool clocks_may_refuse(const struct history *history, const struct ended_request
     return !node_set_is_empty(owners);
 }
 
-/* The node has met all others, and none of them has ever shown a time near its own. */
+static bool are_agreeing_majority(const struct history *history, struct node_set nodes) {
+    struct clock_range all = {.least = INT64_MAX, .most = INT64_MIN};
+    for (uint32_t one = 0; node_set_next(nodes, &one); one++) {
+        struct clock_range range = truth_clock_range(history, one, 0);
+        all.least = range.least < all.least ? range.least : all.least;
+        all.most = range.most > all.most ? range.most : all.most;
+    }
+    return 2 * node_set_count(nodes) > history->scenario->cluster.node_count &&
+           all.most - all.least < SURELY_NEAR;
+}
+
+/* The node has met all others. None of them has ever shown a time near its own, or most of them
+ * have always agreed on a far one. */
 static bool must_stand_alone(const struct history *history, uint32_t node, uint64_t begun) {
     const struct uptime *uptime = history->truth.uptime;
     if (truth_clock_spread(history) < SURELY_FAR || !truth_clock_has_run(history, node) ||
@@ -117,14 +137,16 @@ static bool must_stand_alone(const struct history *history, uint32_t node, uint6
         return false;
     struct clock_range own = truth_clock_range(history, node, begun);
     struct node_set witnesses = witnesses_of(history, node), founders = {0};
+    bool may_have_support = false;
     for (uint32_t other = 0; node_set_next(witnesses, &other); other++) {
-        if (narrowest_gap(own, truth_clock_range(history, other, 0)) < SURELY_FAR)
-            return false;
+        bool is_far = narrowest_gap(own, truth_clock_range(history, other, 0)) >= SURELY_FAR;
+        may_have_support |= !is_far;
         node_set_put(&founders, other,
-                     other < history->scenario->cluster.founder_count &&
+                     is_far && other < history->scenario->cluster.founder_count &&
                          uptime->nodes[other].removed_at == UINT64_MAX);
     }
-    return has_pair_within(history, founders, 0, SURELY_NEAR, widest_gap) &&
+    return (!may_have_support || are_agreeing_majority(history, founders)) &&
+           has_pair_within(history, founders, 0, SURELY_NEAR, widest_gap) &&
            cluster_was_undisturbed(history, node, begun);
 }
 
@@ -136,8 +158,8 @@ void oracle_check_lone_clock(struct history *history, const struct ended_request
     history_fail(
         history,
         VIOLATION(ORACLE_EXPIRY, now, .key = named(request->key), .node = named(request->node)),
-        "%s has served a %s that began at %.6f s, although its clock is far from those of all "
-        "other hosts",
+        "%s has served a %s that began at %.6f s, although its clock is far from those of "
+        "the other hosts",
         history->scenario->cluster.nodes[request->node].name, request->writes ? "write" : "read",
         (double)request->begun / 1e9);
 }
