@@ -157,6 +157,22 @@ static void the_one_clock_that_was_not_set_back_stands_alone(void **state) {
     small_cluster_destroy(cluster);
 }
 
+static void most_nodes_outvote_two_that_share_a_wrong_time(void **state) {
+    (void)state;
+    struct small_cluster *cluster = small_cluster_running(5, 3, 2, 2, false);
+    small_cluster_set_clock(cluster, 3, HOUR);
+    small_cluster_set_clock(cluster, 4, HOUR);
+    run_seconds(cluster, 10);
+    assert_refused(ASK(3, "GET", "k"));
+    assert_refused(ASK(4, "SET", "k", "v", "NX"));
+    assert_all_serve(cluster, 3);
+    for (uint32_t node = 0; node < 5; node++)
+        small_cluster_set_clock(cluster, node, 2 * HOUR);
+    run_seconds(cluster, 5);
+    assert_all_serve(cluster, 5);
+    small_cluster_destroy(cluster);
+}
+
 static void messages_that_were_held_up_stop_no_client(void **state) {
     (void)state;
     struct small_cluster *cluster = small_cluster_running(3, 3, 2, 2, false);
@@ -179,6 +195,7 @@ int main(void) {
         cmocka_unit_test(a_read_that_a_jump_overtakes_is_refused),
         cmocka_unit_test(all_serve_while_nobody_can_tell_which_clock_is_wrong),
         cmocka_unit_test(the_one_clock_that_was_not_set_back_stands_alone),
+        cmocka_unit_test(most_nodes_outvote_two_that_share_a_wrong_time),
         cmocka_unit_test(messages_that_were_held_up_stop_no_client),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

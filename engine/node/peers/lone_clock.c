@@ -36,32 +36,40 @@ static bool agrees(const struct node *node, uint32_t member, int64_t origin) {
     return distance(clock_of(node, member)->origin, origin) < LIMIT_MILLISECONDS;
 }
 
-static bool is_disputed(const struct node *node, int64_t own) {
-    bool has_witness = false;
-    for (uint32_t member = 0; members_next(node, &member); member++) {
-        if (!is_witness(node, member))
-            continue;
-        if (agrees(node, member, own))
-            return false;
-        has_witness = true;
-    }
-    return has_witness;
+static bool is_far(const struct node *node, uint32_t member) {
+    return is_witness(node, member) && !agrees(node, member, node->peers->clock.origin);
 }
 
-static bool find_agreeing_hosts(const struct node *node, uint32_t found[2]) {
+/* Whether `least` far members, on two hosts or more, agree with one of them. */
+static bool find_agreeing_hosts(const struct node *node, uint32_t least, uint32_t found[2]) {
     for (uint32_t one = 0; members_next(node, &one); one++) {
-        if (!is_witness(node, one))
-            continue;
-        for (uint32_t other = one + 1; members_next(node, &other); other++) {
-            if (is_witness(node, other) && agrees(node, other, clock_of(node, one)->origin) &&
-                !clock_skew_share_host(node, one, other)) {
+        uint32_t count = 0, second = MEMBER_NONE;
+        for (uint32_t other = 0; is_far(node, one) && members_next(node, &other); other++) {
+            if (!is_far(node, other) || !agrees(node, other, clock_of(node, one)->origin))
+                continue;
+            count++;
+            if (second == MEMBER_NONE && !clock_skew_share_host(node, one, other))
+                second = other;
+            if (count >= least && second != MEMBER_NONE) {
                 found[0] = one;
-                found[1] = other;
+                found[1] = second;
                 return true;
             }
         }
     }
     return false;
+}
+
+/* Two hosts outvote a clock that no other host shares. Otherwise it takes most of the members. */
+static void judge(const struct node *node, struct lone_clock *own) {
+    uint32_t heard = 0, far = 0;
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        heard += is_witness(node, member);
+        far += is_far(node, member);
+    }
+    own->is_disputed = far > 0 && far == heard;
+    uint32_t least = own->is_disputed ? 2 : members_count(node) / 2 + 1;
+    own->is_alone = far >= least && find_agreeing_hosts(node, least, own->witnesses);
 }
 
 static void log_change(struct node *node) {
@@ -81,9 +89,10 @@ static void log_change(struct node *node) {
 static void review(struct node *node) {
     struct lone_clock *own = &node->peers->clock;
     bool was_alone = own->is_alone;
+    uint32_t former[2] = {own->witnesses[0], own->witnesses[1]};
     own->origin = origin_of(node, node->wall);
-    own->is_disputed = is_disputed(node, own->origin);
-    own->is_alone = own->is_disputed && find_agreeing_hosts(node, own->witnesses);
+    judge(node, own);
+    own->must_ask |= own->witnesses[0] != former[0] || own->witnesses[1] != former[1];
     if (own->is_alone == was_alone)
         return;
     own->since = node->now;

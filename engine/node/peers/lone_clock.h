@@ -4,7 +4,8 @@
  *     n1  12:00:00     n2  13:00:00     n3  14:00:00        nobody can tell, so all serve
  *
  * A clock *stands alone* if no other host's is within CLOCK_SKEW_LARGE_SECONDS of it, and two other
- * hosts agree with each other. Such a node would give wrong deadlines, and take live keys for
+ * hosts agree with each other. So does a clock that far from a time on which most members agree,
+ * even if others share it. Such a node would give wrong deadlines, and take live keys for
  * expired. So it serves no client on keys and owns no update. It stays a replica, because merges
  * use no clock.
  *

@@ -39,7 +39,8 @@ static const char HEALTH_HELP[] =
     "usage: dunlin cluster health [--wait [TIME]] [--by-host] [OPTIONS]\n"
     "\n"
     "Prints only the verdict of `dunlin cluster status`, for scripts. With --wait, it exits with\n"
-    "0 as soon as another node may fail, even if the cluster is degraded.\n"
+    "0 as soon as another node may fail, even if the cluster is degraded. It does not while a\n"
+    "clock stands alone.\n"
     "\n" OPTIONS_HERE EXIT_CODES "\n"
     "examples:\n"
     "  dunlin cluster health --wait 5m    # after a restart, before you stop the next node\n";

@@ -63,7 +63,7 @@ static void a_cluster_sees_the_newest_write_whoever_has_the_late_clock(void **st
     await_calm(&cluster);
     write_all(&cluster, 0, "before");
     assert_true(WIFEXITED(cluster_end_node(&cluster, 1, SIGTERM)));
-    start_with_clock(&cluster, 1, "-86400");
+    start_with_clock(&cluster, 1, "-8"); /* At 10 seconds it would serve no key. */
     write_all(&cluster, 1, "late");
     for (int i = 0; i < 3; i++)
         read_all(&cluster, i, "late");
@@ -101,7 +101,7 @@ static void operators_are_told_of_a_late_clock_and_of_refused_writes(void **stat
     await_answer(client, "OK", "SET key value");
     redisFree(client);
     cluster_await_note(&cluster, 2, "has a clock that is 25 hours ahead of this node's");
-    await_status(&cluster, 0, "n3: warning: its clock is 25 hours behind");
+    await_status(&cluster, 0, "n3: serves no keys, because its clock is 25 hours behind");
     cluster_stop(&cluster);
 }
 

@@ -25,6 +25,7 @@ class WrongClockTest(ClusterTest):
         for command in "health", "status":
             self.assertRegex(self.dunlin("cluster", command, *at, code=3),
                              "n1: serves no keys, because its clock is 2 hours ahead of those of")
+        self.dunlin("cluster", "health", "--wait", "1s", *at, code=3)
         self.dunlin("export", f"{self.directory}/keys", *at)
         exported = pathlib.Path(self.directory, "keys").read_bytes()
         self.assertEqual([key for key in KEYS if f"{key}\r".encode() not in exported], [])

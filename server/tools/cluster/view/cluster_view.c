@@ -511,6 +511,10 @@ void cluster_view_free(struct cluster_view *view) {
 }
 
 bool cluster_may_lose_a_node(const struct cluster_view *view) {
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        if (view->nodes[i].has_lone_clock)
+            return false;
+    }
     return view->state == CLUSTER_HEALTHY || view->state == CLUSTER_DEGRADED;
 }
 

@@ -37,8 +37,12 @@ static redisReply *make_members(void) {
 
 static void fill(struct cluster_view *view, uint32_t number) {
     static struct node_view nodes[NODES];
+    static uint32_t by_name[NODES];
+    for (uint32_t i = 0; i < NODES; i++)
+        by_name[i] = i;
     *view = (struct cluster_view){.node_count = NODES,
                                   .nodes = nodes,
+                                  .by_name = by_name,
                                   .partition_count = 4,
                                   .keyspace_count = KEYSPACES,
                                   .lists = {.members = make_members()},
