@@ -12,7 +12,7 @@
 #define EXCUSES(X)                                                                                 \
     X(COPIES_DESTROYED, copies_destroyed,                                                          \
       "can be lost only if all W nodes that acknowledged it lose their copy")                      \
-    X(POWER_LOSS, power_loss, "or if it loses power before it has synced the write")               \
+    X(POWER_LOSS, power_loss, "If all W nodes lose power together")                                \
     X(FAULTY_NODE, faulty_node, "a disk that was silently rolled back to an old copy")             \
     X(READ_MISSES_LOST_COPY, read_misses_lost_copy,                                                \
       "A node loses its copy if its disk is lost, corrupted or rolled back")                       \
