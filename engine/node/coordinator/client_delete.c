@@ -1,8 +1,9 @@
 /* A client's DEL of an ordinary key. It is a put, with hedges and fallbacks, and three additions:
  *
- *     1. It asks for the key's timestamp first, and so is dated once. A repeat could remove the
+ *     1. It asks for the key's timestamp first, and so is written once. A repeat could remove the
  *        lock of the next holder.
- *     2. The key's owner mints it, so only one of two DELs finds the value.
+ *     2. The key's owner mints it, so only one of two DELs finds the value. If a value has come
+ *        that is newer than the DEL, the owner writes nothing, and the DEL gets a later timestamp.
  *     3. A replica may have promised a later ballot, whose SET XX or HSET has read the value, and
  *        would bring it back. Then the DEL ends with a ballot of its own, which deletes the key
  *        unless its value was born after the DEL (revision.h).
@@ -26,6 +27,14 @@ uint32_t delete_other_owner(struct node *node, const struct request *request) {
             return is_self(node, member) ? 0 : place;
     }
     return 0;
+}
+
+/* Only a few times, because on a busy key another SET may pass each new timestamp. */
+bool delete_may_be_sent_back(const struct node *node, const struct request *request) {
+    enum { RETURNS_MAX = 8 };
+    return request->put.is_client_delete && request->put.stage != STAGE_UNORDERED &&
+           !put_is_exposed(&request->put) && request->put.tries < RETURNS_MAX &&
+           write_order_may_restamp(node, request);
 }
 
 /* The owner is then only waiting for a disk, and it alone knows the count. */
@@ -76,6 +85,7 @@ bool delete_end_query(struct node *node, struct request *request) {
     MARK_IF(node, !is_ordered, DELETE_HEARS_TOO_FEW);
     if (!write_order_end_query(node, request))
         return false;
+    request->put.has_heard_too_few = !is_ordered;
     if (!is_ordered)
         put_set_stage(&request->put, STAGE_TENTATIVE);
     return true;
@@ -108,6 +118,7 @@ bool delete_goes_on(struct node *node, const struct request *request) {
     update.ending = (struct delete_ending){
         .is_set = true,
         .is_contested = (write->outbid & PEER_FLAG_CONTESTED) != 0 || write->newer.value != 0,
+        .may_be_too_old = request->put.has_heard_too_few,
         .has_deleted = write->existed};
     if (write_order_client_waits(node, request))
         coordinator_update_within(

@@ -55,6 +55,7 @@ static void mint_here(struct node *node, struct request *request, struct bytes v
         .tombstone = request->put.deletes,
         .blind = request->put.blind,
         .may_restamp = write_order_may_restamp(node, request),
+        .peer_may_restamp = request->put.peer_may_restamp,
         .waiter = request->number,
         .at = request->put.at,
         .cutoff = request->put.cutoff,

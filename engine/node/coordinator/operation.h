@@ -55,6 +55,8 @@ struct operation_asker {
 
 /* Of the update with which a DEL ends (client_delete.c). The zero value is of any other. */
 struct delete_ending {
+    bool may_be_too_old; /* A value that it leaves may have been acknowledged before it began. */
+
     bool is_set;
     bool is_contested; /* The DEL is in doubt unless the update succeeds. */
     bool has_deleted;  /* It has met a live value already. */

@@ -133,6 +133,8 @@ static enum peer_status join_objects(struct node *node, struct merge *merge, str
             return PEER_FULL;
     }
     object_settle(received);
+    /* A delete does not count a value that it leaves. */
+    merge->existed = merge->existed && !object_exists(received, node->wall);
     if (merge->write->target == 0)
         horizon_prepare_fold(node, received);
     uint64_t digest = object_digest_hashed(received, merge->place.hash);

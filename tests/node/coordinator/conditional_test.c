@@ -1,4 +1,5 @@
 /* Conditional writes and DEL on an ordinary key, whose three replicas disagree about its owner. */
+#include "engine/node/core/core.h"
 #include "tests/node/support/whole/small_lines.h"
 
 #include <setjmp.h>
@@ -139,6 +140,64 @@ static void a_delete_counts_the_key_although_its_owner_is_slow(void **state) {
     assert_true(small_lines_hear(cluster, third, ":1"));
 }
 
+static void a_delete_counts_only_a_value_that_it_removes(void **state) {
+    (void)state;
+    start(2);
+    wait_milliseconds(5000);
+    for (uint32_t i = 0; i < NODES * NODES * 40; i++) {
+        uint32_t deleter = i % NODES, writer = i / NODES % NODES;
+        if (deleter == writer)
+            continue;
+        small_cluster_set_clock(cluster, writer, 50);
+        small_lines_send(cluster, deleter, "DEL k");
+        small_cluster_run_events(cluster, i / (NODES * NODES));
+        ASSERT_REPLY(cluster, writer, "SET k token", "+OK");
+        bool has_counted = strcmp(small_cluster_reply(cluster, deleter), ":1") == 0;
+        ASSERT_REPLY(cluster, third, "DEL k", has_counted ? ":0" : ":1");
+        small_cluster_set_clock(cluster, writer, 0);
+        wait_milliseconds(100);
+    }
+}
+
+static void a_delete_beside_a_set_counts_a_key_that_always_had_a_value(void **state) {
+    (void)state;
+    start(2);
+    wait_milliseconds(5000);
+    small_cluster_set_clock(cluster, first, 50);
+    for (uint32_t events = 0; events < 40; events++) {
+        ASSERT_REPLY(cluster, second, "SET k old", "+OK");
+        wait_milliseconds(100);
+        small_lines_send(cluster, second, "DEL k");
+        small_cluster_run_events(cluster, events);
+        ASSERT_REPLY(cluster, first, "SET k new", "+OK");
+        assert_string_equal(small_cluster_reply(cluster, second), ":1");
+    }
+}
+
+static void a_delete_that_hears_too_few_leaves_no_lock_unsaid(void **state) {
+    (void)state;
+    start(2);
+    wait_milliseconds(5000);
+    small_cluster_set_clock(cluster, first, 8000);
+    uint64_t timeout = small_cluster_node(cluster, third)->config.request_timeout.nanoseconds;
+    for (uint64_t percent = 50; percent < 100; percent += 5) {
+        ASSERT_REPLY(cluster, second, "SET k old", "+OK");
+        wait_milliseconds(100);
+        small_cluster_stall(cluster, first, third, true);
+        small_cluster_stall(cluster, second, third, true);
+        wait_milliseconds(100);
+        ASSERT_REPLY(cluster, first, "DEL k", ":1");
+        ASSERT_REPLY(cluster, first, "SET k holder NX", "+OK");
+        small_lines_send(cluster, third, "DEL k");
+        small_cluster_run(cluster, (struct duration){timeout / 100 * percent + 1000000});
+        small_cluster_stall(cluster, first, third, false);
+        small_cluster_stall(cluster, second, third, false);
+        if (!begins_with(small_cluster_reply(cluster, third), "-INDOUBT"))
+            ASSERT_REPLY(cluster, first, "GET k", "(nil)");
+        wait_milliseconds(20000);
+    }
+}
+
 static void a_script_discards_no_increment_of_the_other_side(void **state) {
     (void)state;
     static const char LIMITER[] =
@@ -172,6 +231,10 @@ int main(void) {
         cmocka_unit_test_teardown(a_refresh_with_a_later_ballot_does_not_undo_a_logout, tear_down),
         cmocka_unit_test_teardown(a_delete_needs_neither_the_owner_nor_a_majority, tear_down),
         cmocka_unit_test_teardown(a_delete_counts_the_key_although_its_owner_is_slow, tear_down),
+        cmocka_unit_test_teardown(a_delete_counts_only_a_value_that_it_removes, tear_down),
+        cmocka_unit_test_teardown(a_delete_beside_a_set_counts_a_key_that_always_had_a_value,
+                                  tear_down),
+        cmocka_unit_test_teardown(a_delete_that_hears_too_few_leaves_no_lock_unsaid, tear_down),
         cmocka_unit_test_teardown(a_script_discards_no_increment_of_the_other_side, tear_down),
         cmocka_unit_test_teardown(a_replica_that_falls_silent_gets_a_hint, tear_down),
     };
