@@ -44,6 +44,7 @@ enum peer_field {
     X(12, NUMBER, cutoff, PROTOCOL_DEFAULTS)                                                       \
     X(20, BYTES, pulses, PEER_PROTOCOL_OLDEST)                                                     \
     X(21, NUMBER, wall, PEER_PROTOCOL_OLDEST)                                                      \
+    X(22, NUMBER, wall_witness, PROTOCOL_DEFAULTS)                                                 \
     X(23, NUMBER, floor, PEER_PROTOCOL_OLDEST)                                                     \
     X(24, BYTES, gaps, PEER_PROTOCOL_OLDEST)                                                       \
     X(25, BYTES, known, PEER_PROTOCOL_OLDEST)                                                      \
@@ -65,7 +66,7 @@ enum peer_field {
 /* Such a field may be sent before the cluster has its version, because it does no harm that an
  * older program skips it. */
 static inline bool peer_tag_is_ignorable(uint32_t tag) {
-    return tag == 33;
+    return tag == 22 || tag == 33;
 }
 
 enum {

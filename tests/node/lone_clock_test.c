@@ -99,6 +99,26 @@ static void a_node_knows_from_its_handshakes(void **state) {
     small_cluster_destroy(cluster);
 }
 
+static void a_node_that_starts_while_another_is_down_hears_of_that_clock(void **state) {
+    (void)state;
+    for (int64_t sign = -1; sign <= 1; sign += 2) {
+        struct small_cluster *cluster = small_cluster_running(3, 3, 2, 2, false);
+        small_cluster_stop(cluster, 1);
+        small_cluster_stop(cluster, 2);
+        small_cluster_set_clock(cluster, 2, sign * HOUR);
+        small_cluster_start(cluster, 2);
+        struct node *node = small_cluster_node(cluster, 2);
+        for (uint32_t i = 0; i < 100000 && !node->takes_clients; i++)
+            small_cluster_run_events(cluster, 1);
+        for (uint32_t second = 0; second < 20; second++) {
+            assert_refused(ASK(2, "GET", "k"));
+            run_seconds(cluster, 1);
+        }
+        assert_all_serve(cluster, 1);
+        small_cluster_destroy(cluster);
+    }
+}
+
 static void no_update_is_judged_by_a_clock_that_stands_alone(void **state) {
     (void)state;
     struct small_cluster *cluster = small_cluster_running(3, 3, 2, 2, false);
@@ -191,6 +211,7 @@ int main(void) {
         cmocka_unit_test(a_clock_that_jumps_stops_its_clients_at_once_and_until_it_is_right),
         cmocka_unit_test(operators_get_in_and_the_node_stays_a_replica),
         cmocka_unit_test(a_node_knows_from_its_handshakes),
+        cmocka_unit_test(a_node_that_starts_while_another_is_down_hears_of_that_clock),
         cmocka_unit_test(no_update_is_judged_by_a_clock_that_stands_alone),
         cmocka_unit_test(a_read_that_a_jump_overtakes_is_refused),
         cmocka_unit_test(all_serve_while_nobody_can_tell_which_clock_is_wrong),

@@ -60,6 +60,20 @@ static bool find_agreeing_hosts(const struct node *node, uint32_t least, uint32_
     return false;
 }
 
+/* Whether a far member names a second one, which this node has not heard since its start. */
+static bool find_named_host(const struct node *node, uint32_t found[2]) {
+    for (uint32_t one = 0; members_next(node, &one); one++) {
+        uint64_t id = is_far(node, one) ? clock_of(node, one)->witness : 0;
+        uint32_t other = id == 0 ? MEMBER_NONE : member_of_id(node, id);
+        if (other != MEMBER_NONE && is_member(node, other) && !clock_of(node, other)->is_known) {
+            found[0] = one;
+            found[1] = other;
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Two hosts outvote a clock that no other host shares. Otherwise it takes most of the members. */
 static void judge(const struct node *node, struct lone_clock *own) {
     uint32_t heard = 0, far = 0;
@@ -69,7 +83,8 @@ static void judge(const struct node *node, struct lone_clock *own) {
     }
     own->is_disputed = far > 0 && far == heard;
     uint32_t least = own->is_disputed ? 2 : members_count(node) / 2 + 1;
-    own->is_alone = far >= least && find_agreeing_hosts(node, least, own->witnesses);
+    own->is_alone = (far >= least && find_agreeing_hosts(node, least, own->witnesses)) ||
+                    (own->is_disputed && find_named_host(node, own->witnesses));
 }
 
 static void log_change(struct node *node) {
@@ -135,6 +150,30 @@ void lone_clock_hear(struct node *node, uint32_t member, struct wall_time told) 
     clock->is_known = true;
     clock->origin = origin;
     review(node);
+}
+
+static uint64_t find_witness(const struct node *node, uint32_t against) {
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (is_witness(node, member) && !is_far(node, member) &&
+            !clock_skew_share_host(node, against, member))
+            return node->member_ids[member];
+    }
+    return 0;
+}
+
+uint64_t lone_clock_witness(const struct node *node, uint32_t member) {
+    bool is_off = is_far(node, member) || clock_of(node, member)->seems_set_back;
+    return is_off ? find_witness(node, member) : 0;
+}
+
+uint64_t lone_clock_first_witness(const struct node *node, uint32_t member, uint64_t told) {
+    bool is_off = told != 0 && distance(origin_of(node, (struct wall_time){told}),
+                                        node->peers->clock.origin) >= LIMIT_MILLISECONDS;
+    return is_off ? find_witness(node, member) : 0;
+}
+
+void lone_clock_note_witness(struct node *node, uint32_t member, uint64_t id) {
+    clock_of(node, member)->witness = id;
 }
 
 static bool hears_of_other_time(const struct node *node) {
