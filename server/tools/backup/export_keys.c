@@ -131,7 +131,7 @@ static redisReply *ask_patiently(struct export *export, struct member_link *link
             client_enter_database(&link->node, word.database))
             reply = client_ask(&link->node, format, word.name.data, word.name.size);
         client_leave_database(&link->node, word.database);
-    } while (reply == NULL && !is_beyond_get(link) && !is_stopped_by_loss(link) &&
+    } while (reply == NULL && !is_beyond_get(link) &&
              retry_after(&retry, link->node.problem.sentence));
     return reply;
 }

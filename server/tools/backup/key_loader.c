@@ -55,6 +55,16 @@ static bool lacks_version(struct change_client *client) {
     return lacks;
 }
 
+/* Such a node would tell a wrong time of day, and take no key. */
+static bool has_right_clock(struct change_client *client) {
+    redisReply *info = client_ask(&client->node, "INFO replication");
+    char problem[256] = "";
+    if (info != NULL)
+        (void)info_text(info, "clock_problem", problem, sizeof problem);
+    freeReplyObject(info);
+    return problem[0] == 0 || transfer_say("the node %s: name another with --address", problem);
+}
+
 bool key_loader_await_cluster(const struct cluster_access *access) {
     static const char UNMET[] = "the node has yet to meet its cluster: start all members";
     struct change_client client = {.access = access};
@@ -62,6 +72,7 @@ bool key_loader_await_cluster(const struct cluster_access *access) {
     bool is_ready = change_client_read(&client) || transfer_say("%s", client.node.problem.sentence);
     while (is_ready && lacks_version(&client))
         is_ready = retry_after(&retry, UNMET) || transfer_say("%s", UNMET);
+    is_ready = is_ready && has_right_clock(&client);
     change_client_close(&client);
     return is_ready;
 }

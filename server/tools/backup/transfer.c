@@ -187,6 +187,9 @@ bool retry_after(struct retry *retry, const char *error) {
         if (error_has_code(error, FINAL[i]))
             return false;
     }
+    /* Only an operator ends these. */
+    if (strstr(error, "data was lost") != NULL || strstr(error, "this node's clock") != NULL)
+        return false;
     uint64_t now = change_milliseconds_now();
     if (retry->pause_milliseconds == 0)
         *retry = (struct retry){.since = now, .pause_milliseconds = 5};
