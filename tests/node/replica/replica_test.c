@@ -156,6 +156,8 @@ static void draw_write(struct fixture *fixture, struct cell *cell, struct peer_m
     }
     assert_int_equal(object_merge(&held, &sent, &(struct arena){0}), OBJECT_OK);
     object_settle(&held);
+    if (object_live_count(&held) > 0)
+        cell->wanted.flags &= ~(uint32_t)PEER_FLAG_EXISTED;
     buffer_clear(&cell->next);
     object_encode(&held, &cell->next);
 }
