@@ -87,7 +87,7 @@ function siblingsResolved(played) {
   */
 function lockContests({operations}) {
   const tries = operations.filter(({command}) => command === "SET NX");
-return tries.flatMap(grant => {
+  return tries.flatMap(grant => {
     if (grant.end !== "done") return [];
     const isOwn = (/** @type {Operation} */ one) => one.client === grant.client;
     const release = operations.find(
@@ -107,7 +107,7 @@ function lockGrantedTwice(played) {
 
 /** @param {Played} played */
 function lockWithstood(played) {
-    const attacked = played.data.facts.find(fact => fact[2] === FACT.fault)?.[0] ?? Infinity;
+  const attacked = played.data.facts.find(fact => fact[2] === FACT.fault)?.[0] ?? Infinity;
   return lockContests(played).find(one => one.at > attacked && one.end === "declined")?.until;
 }
 

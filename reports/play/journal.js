@@ -91,7 +91,7 @@ function journalOf(played, key) {
     .map(([at]) => ({at, kind: "fault", words: "The simulated operator accepts a loss of data."}));
   const isQuiet = operations.length <= 2 * plan.times.length;
   // Under a random load leases end all the time, and the search for rivals would be slow.
-  const rivals = new Set(isQuiet ? [false, true].flatMap(kind => lockContests(played, kind)) : []);
+  const rivals = new Set(isQuiet ? lockContests(played) : []);
   const requests = operations
     .filter(one => isQuiet || one.key === key)
     .flatMap(one => operationEntries(run, one, rivals.has(one)));

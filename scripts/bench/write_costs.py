@@ -39,6 +39,10 @@ def rates(program: Path, options: argparse.Namespace) -> list[float]:
     return found
 
 
+def medians(rounds: tuple[list[float], ...]) -> list[float]:
+    return [statistics.median(cell) for cell in zip(*rounds)]
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("dunlin", type=Path)
@@ -49,7 +53,7 @@ def main() -> None:
     options = parser.parse_args()
     ours, theirs = zip(*((rates(options.dunlin, options), rates(options.other, options))
                          for _ in range(options.rounds)))
-    cells = iter(zip(map(statistics.median, zip(*ours)), map(statistics.median, zip(*theirs))))
+    cells = zip(medians(ours), medians(theirs))
     print("| | " + " | ".join(title for title, *_ in LOADS) + " |")
     print("| --- |" + " ---: |" * len(LOADS))
     for name in COMMANDS:

@@ -97,8 +97,8 @@ MUST_USE bool quorum_plan(struct quorum *quorum, const struct quorum_site *site,
                           const struct placement *place, const struct wished_quorums *wished);
 /* Completes the plan for a keyspace in its changeover. */
 void quorum_add_witnesses(struct quorum *quorum, uint32_t given_up);
-/* Lets the plan's read, and perhaps its write, also wait for most of the replicas in the data centre
- * with this number. */
+/* Lets the plan's read, and perhaps its write, also wait for most of the replicas in the data
+ * centre with this number. */
 void quorum_add_centre(struct quorum *quorum, uint8_t centre, bool writes);
 /* For a write that is under way and no longer fits: it waits for all owners instead. */
 void quorum_shrink(struct quorum *quorum);

@@ -5,9 +5,8 @@
 /* The ledger ties no copies to an increment of a linearizable key; it only sees the sum go. */
 static bool was_taken_by_faults(const struct history *history, uint32_t id) {
     const struct write_record *write = &history->writes[id];
-    return history_is_excused(history, id) ||
-           (write->lost_at != 0 && write->amount != 0 &&
-            key_is_rewritten(&history->keys[write->key]));
+    return history_is_excused(history, id) || (write->lost_at != 0 && write->amount != 0 &&
+                                               key_is_rewritten(&history->keys[write->key]));
 }
 
 void lost_writes_count(struct history *history, uint32_t id) {

@@ -270,7 +270,7 @@ static void bid(const struct world *from, uint32_t index) {
 
 static void put(struct world world, uint32_t index, uint16_t at) {
     struct command *command = &world.commands[index];
-    char value[] = {search.kinds[index] == 'S' ? (char)('a' + index) : 0, 0};
+    char value[] = {(char)(search.kinds[index] == 'S' ? 'a' + index : 0), 0};
     uint16_t *held = &world.held[command->owner];
     command->object = *held = mint(*held, 2 + index, value, at, at);
     command->ballot = command->has_written;
@@ -283,7 +283,7 @@ static void put(struct world world, uint32_t index, uint16_t at) {
 static void begin_put(const struct world *from, uint32_t index, uint32_t other) {
     uint16_t asked = show(merge(from->held[from->commands[index].owner], from->held[other])).latest;
     bool asks = search.kinds[index] == 'D' && !has(DELETE_IS_REPEATED);
-    for (uint16_t at = 2; at <= 1 + CLOCKS; at++)
+    for (uint16_t at = 2; at <= (uint16_t)(1 + CLOCKS); at++)
         put(*from, index, asks && at <= asked ? asked + 1 : at);
 }
 
