@@ -42,6 +42,7 @@ struct key_loader {
     uint64_t key_bytes_max, value_bytes_max, databases;
     uint8_t database; /* of the keys that come now */
     uint64_t dialled; /* when members without a connection last were */
+    bool *is_avoided; /* for each member, until then: it has a wrong clock, or is cut off */
     struct client_problem problem;
     bool has_told_of_keyspaces, has_told_of_databases;
     bool keeps_existing;
@@ -55,16 +56,6 @@ static bool lacks_version(struct change_client *client) {
     return lacks;
 }
 
-/* Such a node would tell a wrong time of day, and take no key. */
-static bool has_right_clock(struct change_client *client) {
-    redisReply *info = client_ask(&client->node, "INFO replication");
-    char problem[256] = "";
-    if (info != NULL)
-        (void)info_text(info, "clock_problem", problem, sizeof problem);
-    freeReplyObject(info);
-    return problem[0] == 0 || transfer_say("the node %s: name another with --address", problem);
-}
-
 bool key_loader_await_cluster(const struct cluster_access *access) {
     static const char UNMET[] = "the node has yet to meet its cluster: start all members";
     struct change_client client = {.access = access};
@@ -72,7 +63,6 @@ bool key_loader_await_cluster(const struct cluster_access *access) {
     bool is_ready = change_client_read(&client) || transfer_say("%s", client.node.problem.sentence);
     while (is_ready && lacks_version(&client))
         is_ready = retry_after(&retry, UNMET) || transfer_say("%s", UNMET);
-    is_ready = is_ready && has_right_clock(&client);
     change_client_close(&client);
     return is_ready;
 }
@@ -95,6 +85,7 @@ struct key_loader *key_loader_open(struct member_links *links, struct transfer *
     loader->links = links;
     loader->progress = progress;
     loader->clock = clock;
+    loader->is_avoided = memory_allocate_zeroed(links->count, sizeof *loader->is_avoided);
     loader->dialled = change_milliseconds_now();
     loader->key_bytes_max = key_loader_ask_limit(&links->client.node, "key-bytes-max");
     loader->value_bytes_max = key_loader_ask_limit(&links->client.node, "value-bytes-max");
@@ -129,6 +120,7 @@ void key_loader_close(struct key_loader *loader) {
     buffer_deinit(&loader->flying.text);
     LIST_DEINIT(&loader->filling.writes);
     LIST_DEINIT(&loader->flying.writes);
+    memory_release(loader->is_avoided);
     memory_release(loader);
 }
 
@@ -142,17 +134,33 @@ static void dial(struct key_loader *loader) {
     if (change_milliseconds_now() - loader->dialled < REDIAL_MILLISECONDS)
         return;
     member_links_connect_any(loader->links); /* They take the keys of the others. */
+    for (uint32_t i = 0; i < loader->links->count; i++)
+        loader->is_avoided[i] = false;
     loader->dialled = change_milliseconds_now();
 }
 
-/* The first owner, or else the next member with a connection. Any node serves any key. */
-static uint32_t route(const struct member_links *links, struct bytes key) {
+/* The first owner, or else the next member with a connection that has not turned a key away. Any
+ * node serves any key. */
+static uint32_t route(const struct key_loader *loader, struct bytes key) {
+    const struct member_links *links = loader->links;
     const struct map_contents *map = cluster_map_contents(links->client.map);
     uint16_t partition = partition_of_slot(slot_of_name(key), map->partition_count);
-    uint32_t member = map->partitions[partition].owners.members[0];
-    for (uint32_t i = 0; i < links->count && links->items[member].node.connection == NULL; i++)
-        member = (member + 1) % links->count;
-    return member;
+    uint32_t owner = map->partitions[partition].owners.members[0];
+    for (uint32_t i = 0; i < 2 * links->count; i++) {
+        uint32_t member = (owner + i) % links->count;
+        bool has_tried_all = i >= links->count;
+        if (links->items[member].node.connection != NULL &&
+            (has_tried_all || !loader->is_avoided[member]))
+            return member;
+    }
+    return owner;
+}
+
+static void note_problem(struct key_loader *loader, uint32_t member) {
+    const struct client *node = &loader->links->items[member].node;
+    loader->problem = node->problem;
+    loader->is_avoided[member] |=
+        client_is_refused(node, "MOVED") || client_is_refused(node, "UNAVAILABLE");
 }
 
 /* Between two writes a connection is in database 0. After a SELECT that it refuses, a node refuses
@@ -179,7 +187,7 @@ static bool finds_key_absent(struct key_loader *loader, struct client *node, str
     redisReply *exists = may_ask ? client_ask(node, "EXISTS %b", key.data, key.size) : NULL;
     bool is_absent = exists != NULL && exists->integer == 0;
     if (exists == NULL)
-        loader->problem = node->problem;
+        note_problem(loader, write->member);
     else if (!is_absent)
         write->state = WRITE_NEEDLESS;
     freeReplyObject(exists);
@@ -196,7 +204,7 @@ static void send_batch(struct key_loader *loader) {
         struct write *write = &batch->writes.items[i];
         if (write->state != WRITE_DUE)
             continue;
-        write->member = route(loader->links, key_of(batch, write));
+        write->member = route(loader, key_of(batch, write));
         struct client *node = &loader->links->items[write->member].node;
         write->is_sent = !write->asks_first || finds_key_absent(loader, node, write);
         if (write->is_sent && node->connection != NULL)
@@ -248,7 +256,7 @@ static enum write_state receive(struct key_loader *loader, const struct write *w
                    (refusal.is_said_by_node || state == WRITE_DUE)) {
             continue; /* an earlier reply has said why */
         } else {
-            loader->problem = link->node.problem;
+            note_problem(loader, write->member);
             state = WRITE_DUE;
         }
     }

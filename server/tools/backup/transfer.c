@@ -187,8 +187,7 @@ bool retry_after(struct retry *retry, const char *error) {
         if (error_has_code(error, FINAL[i]))
             return false;
     }
-    /* Only an operator ends these. */
-    if (strstr(error, "data was lost") != NULL || strstr(error, "this node's clock") != NULL)
+    if (strstr(error, "data was lost") != NULL) /* Only an operator ends that. */
         return false;
     uint64_t now = change_milliseconds_now();
     if (retry->pause_milliseconds == 0)

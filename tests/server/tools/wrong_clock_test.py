@@ -29,8 +29,10 @@ class WrongClockTest(ClusterTest):
         self.dunlin("export", f"{self.directory}/keys", *at)
         exported = pathlib.Path(self.directory, "keys").read_bytes()
         self.assertEqual([key for key in KEYS if f"{key}\r".encode() not in exported], [])
-        self.assertIn("its clock is 2 hours ahead",
-                      self.dunlin("import", f"{self.directory}/keys", *at, code=1))
+        other = nodes.ports["n2"][0]
+        ask(other, "FLUSHDB")
+        self.dunlin("import", f"{self.directory}/keys", *at)
+        self.assertEqual(ask(other, "EXISTS", *KEYS), len(KEYS))
 
 
 if __name__ == "__main__":
