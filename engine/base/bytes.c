@@ -74,7 +74,7 @@ uint32_t reader_u32(struct reader *reader) {
     return value;
 }
 
-uint64_t reader_u64(struct reader *reader) {
+__attribute__((flatten)) uint64_t reader_u64(struct reader *reader) {
     uint64_t value = 0;
     reader_copy(reader, &value, sizeof value);
     return value;

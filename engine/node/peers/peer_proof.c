@@ -64,7 +64,8 @@ static void send_hmacs(struct node *node, struct node_link *link) {
 
 /* --- refusals --------------------------------------------------------------------------------- */
 
-static enum proof_verdict refuse(struct node *node, struct node_link *link, const char *why) {
+__attribute__((noinline)) static enum proof_verdict
+refuse(struct node *node, struct node_link *link, const char *why) {
     if (!link->dialled && !link->greeted)
         greeting_refuse(node, link);
     bool is_known = link->member != MEMBER_NONE;
@@ -103,8 +104,8 @@ void peer_proof_begin(struct node *node, struct node_link *link) {
     peer_message_encode(&hello, link_output(node, link));
 }
 
-static enum proof_verdict take_first_hello(struct node *node, struct node_link *link,
-                                           const struct peer_message *hello) {
+__attribute__((noinline)) static enum proof_verdict
+take_first_hello(struct node *node, struct node_link *link, const struct peer_message *hello) {
     if (keys_of(node)->count == 0)
         return refuse(node, link, "has a `peer_secret` or `password`, and this node has none");
     if (hello->version < PROTOCOL_FIRST || hello->secret.size != SHA256_BYTES)
@@ -116,8 +117,8 @@ static enum proof_verdict take_first_hello(struct node *node, struct node_link *
     return PROOF_TAKEN;
 }
 
-static enum proof_verdict take_nonce(struct node *node, struct node_link *link,
-                                     const struct peer_message *message) {
+__attribute__((noinline)) static enum proof_verdict
+take_nonce(struct node *node, struct node_link *link, const struct peer_message *message) {
     if (message->member != link->proof.other)
         return refuse(node, link, "is not at its address: another member answers there");
     if (message->payload.size != SHA256_BYTES)
@@ -140,8 +141,8 @@ static void finish(struct node *node, struct node_link *link) {
     }
 }
 
-static enum proof_verdict take_hmacs(struct node *node, struct node_link *link,
-                                     struct bytes hmacs) {
+__attribute__((noinline)) static enum proof_verdict
+take_hmacs(struct node *node, struct node_link *link, struct bytes hmacs) {
     struct secrets *heard = &link->proof.heard;
     if (hmacs.size == 0 || hmacs.size > sizeof heard->digests || hmacs.size % SHA256_BYTES != 0)
         return PROOF_REFUSED;

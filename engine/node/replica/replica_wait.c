@@ -124,7 +124,8 @@ bool replica_owes_answers(const struct node *node) {
     return replica->written.count > 0 || replica->durable.count > 0 || replica->log_is_late;
 }
 
-bool replica_next_answer(struct node *node, enum answers answers, struct replica_answer *answer) {
+__attribute__((flatten)) bool replica_next_answer(struct node *node, enum answers answers,
+                                                  struct replica_answer *answer) {
     struct acknowledgement item;
     node->replica->is_waking = false;
     while (take_next(node, answers, &item)) {

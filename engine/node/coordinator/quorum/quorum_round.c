@@ -352,11 +352,11 @@ static bool would_meet_write(const struct quorum_round *round, uint32_t more, bo
     return meet_dw(round, synced, has_own);
 }
 
-bool quorum_round_write_is_met(const struct quorum_round *round) {
-    return would_meet_write(round, 0, round->own_sync == OWN_SYNC_DONE);
+__attribute__((flatten)) bool quorum_round_write_is_met(const struct quorum_round *round) {
+    return answered(round) != 0 && would_meet_write(round, 0, round->own_sync == OWN_SYNC_DONE);
 }
 
-bool quorum_round_write_can_be_met(const struct quorum_round *round) {
+__attribute__((flatten)) bool quorum_round_write_can_be_met(const struct quorum_round *round) {
     uint32_t asked = that_count(round, quorum_round_slots(round, SLOT_ASKED));
     return would_meet_write(round, asked, round->own_sync != OWN_SYNC_NONE);
 }
