@@ -1,6 +1,6 @@
 # The clock of a host with two nodes jumps by an hour. They must not vouch for each other, or held
 # locks expire.
-# proof: engine/node/peers/clock_skew.c
+# proof: engine/node/peers/heard_clocks.c
 # - (host.size > 0 &&
 # + (host.size > 99 &&
 name: nodes_of_one_host_share_a_wrong_clock

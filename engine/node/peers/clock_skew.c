@@ -3,6 +3,7 @@
 #include "engine/base/text.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
+#include "engine/node/peers/heard_clocks.h"
 #include "engine/node/peers/peers.h"
 
 enum { MILLISECONDS = 1000 };
@@ -91,15 +92,10 @@ bool clock_skew_offset(struct node *node, uint32_t member, int64_t *milliseconds
     return skew->finding != SKEW_UNKNOWN;
 }
 
-bool clock_skew_share_host(const struct node *node, uint32_t one, uint32_t other) {
-    struct bytes host = node->members[one].host;
-    return one == other || (host.size > 0 && bytes_equal(host, node->members[other].host));
-}
-
 void clock_skew_explain(struct node *node, struct buffer *to) {
     uint32_t heard = 0, differing = 0, first = 0;
     for (uint32_t member = 0; members_next(node, &member); member++) {
-        if (clock_skew_share_host(node, node->self, member) || !peer_is_usable(node, member))
+        if (heard_clocks_share_host(node, node->self, member) || !peer_is_usable(node, member))
             continue;
         enum clock_skew_finding finding = node->peers->members[member]->skew.finding;
         heard += finding != SKEW_UNKNOWN;

@@ -42,7 +42,6 @@ void clock_skew_probe(struct node *node, uint32_t member);
 void clock_skew_ask(struct node *node);
 /* How far the member's clock is ahead. False unless it has told its time, and still answers. */
 MUST_USE bool clock_skew_offset(struct node *node, uint32_t member, int64_t *milliseconds);
-bool clock_skew_share_host(const struct node *node, uint32_t one, uint32_t other);
 /* "25 hours": in the largest unit of which there are at least two. */
 void clock_skew_append_span(struct buffer *to, uint64_t milliseconds);
 /* A sentence when this node is the odd one: its clock is far from those of most members that

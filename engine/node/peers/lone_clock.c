@@ -1,54 +1,27 @@
 #include "engine/node/peers/lone_clock.h"
 
 #include "engine/base/mark.h"
-#include "engine/base/min_max.h"
 #include "engine/base/text.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
 
 enum {
-    LIMIT_MILLISECONDS = CLOCK_SKEW_LARGE_SECONDS * 1000,
     STEP_MILLISECONDS = 100,   /* A smaller step of this node's clock waits for the heartbeat. */
     DELAY_MILLISECONDS = 1000, /* A message is seldom held up for longer. */
-    NANOSECONDS_PER_MILLISECOND = 1000000,
 };
-
-static int64_t origin_of(const struct node *node, struct wall_time wall) {
-    return (int64_t)min_u64(wall.milliseconds, INT64_MAX / 2) -
-           (int64_t)(node->now.nanoseconds / NANOSECONDS_PER_MILLISECOND);
-}
-
-static uint64_t distance(int64_t one, int64_t other) {
-    return (uint64_t)(one > other ? one - other : other - one);
-}
-
-static struct heard_clock *clock_of(const struct node *node, uint32_t member) {
-    return &node->peers->members[member]->clock;
-}
-
-/* Nodes on one host have one clock. */
-static bool is_witness(const struct node *node, uint32_t member) {
-    return clock_of(node, member)->is_known && !clock_skew_share_host(node, node->self, member);
-}
-
-static bool agrees(const struct node *node, uint32_t member, int64_t origin) {
-    return distance(clock_of(node, member)->origin, origin) < LIMIT_MILLISECONDS;
-}
-
-static bool is_far(const struct node *node, uint32_t member) {
-    return is_witness(node, member) && !agrees(node, member, node->peers->clock.origin);
-}
 
 /* Whether `least` far members, on two hosts or more, agree with one of them. */
 static bool find_agreeing_hosts(const struct node *node, uint32_t least, uint32_t found[2]) {
     for (uint32_t one = 0; members_next(node, &one); one++) {
         uint32_t count = 0, second = MEMBER_NONE;
-        for (uint32_t other = 0; is_far(node, one) && members_next(node, &other); other++) {
-            if (!is_far(node, other) || !agrees(node, other, clock_of(node, one)->origin))
+        for (uint32_t other = 0; heard_clocks_is_far(node, one) && members_next(node, &other);
+             other++) {
+            if (!heard_clocks_is_far(node, other) ||
+                !heard_clocks_agrees(node, other, heard_clock_of(node, one)->origin))
                 continue;
             count++;
-            if (second == MEMBER_NONE && !clock_skew_share_host(node, one, other))
+            if (second == MEMBER_NONE && !heard_clocks_share_host(node, one, other))
                 second = other;
             if (count >= least && second != MEMBER_NONE) {
                 found[0] = one;
@@ -63,9 +36,10 @@ static bool find_agreeing_hosts(const struct node *node, uint32_t least, uint32_
 /* Whether a far member names a second one, which this node has not heard since its start. */
 static bool find_named_host(const struct node *node, uint32_t found[2]) {
     for (uint32_t one = 0; members_next(node, &one); one++) {
-        uint64_t id = is_far(node, one) ? clock_of(node, one)->witness : 0;
+        uint64_t id = heard_clocks_is_far(node, one) ? heard_clock_of(node, one)->witness : 0;
         uint32_t other = id == 0 ? MEMBER_NONE : member_of_id(node, id);
-        if (other != MEMBER_NONE && is_member(node, other) && !clock_of(node, other)->is_known) {
+        if (other != MEMBER_NONE && is_member(node, other) &&
+            !heard_clock_of(node, other)->is_known) {
             found[0] = one;
             found[1] = other;
             return true;
@@ -78,8 +52,8 @@ static bool find_named_host(const struct node *node, uint32_t found[2]) {
 static void judge(const struct node *node, struct lone_clock *own) {
     uint32_t heard = 0, far = 0;
     for (uint32_t member = 0; members_next(node, &member); member++) {
-        heard += is_witness(node, member);
-        far += is_far(node, member);
+        heard += heard_clocks_is_witness(node, member);
+        far += heard_clocks_is_far(node, member);
     }
     own->is_disputed = far > 0 && far == heard;
     uint32_t least = own->is_disputed ? 2 : members_count(node) / 2 + 1;
@@ -105,7 +79,7 @@ static void review(struct node *node) {
     struct lone_clock *own = &node->peers->clock;
     bool was_alone = own->is_alone;
     uint32_t former[2] = {own->witnesses[0], own->witnesses[1]};
-    own->origin = origin_of(node, node->wall);
+    own->origin = heard_clocks_origin(node, node->wall);
     judge(node, own);
     own->must_ask |= own->witnesses[0] != former[0] || own->witnesses[1] != former[1];
     if (own->is_alone == was_alone)
@@ -125,7 +99,8 @@ void lone_clock_ask(struct node *node) {
 }
 
 void lone_clock_look(struct node *node) {
-    if (distance(origin_of(node, node->wall), node->peers->clock.origin) >= STEP_MILLISECONDS)
+    if (heard_clocks_distance(heard_clocks_origin(node, node->wall), node->peers->clock.origin) >=
+        STEP_MILLISECONDS)
         review(node);
 }
 
@@ -133,7 +108,8 @@ void lone_clock_look(struct node *node) {
  * against this node only when it has lasted. */
 static bool may_be_held_up(struct node *node, struct heard_clock *clock, int64_t told) {
     if (!clock->is_known || told > clock->origin - DELAY_MILLISECONDS ||
-        distance(told, origin_of(node, node->wall)) < LIMIT_MILLISECONDS)
+        heard_clocks_distance(told, heard_clocks_origin(node, node->wall)) <
+            CLOCKS_AGREE_MILLISECONDS)
         return false;
     if (!clock->seems_set_back)
         clock->set_back_at = node->now;
@@ -142,8 +118,8 @@ static bool may_be_held_up(struct node *node, struct heard_clock *clock, int64_t
 }
 
 void lone_clock_hear(struct node *node, uint32_t member, struct wall_time told) {
-    struct heard_clock *clock = clock_of(node, member);
-    int64_t origin = origin_of(node, told);
+    struct heard_clock *clock = heard_clock_of(node, member);
+    int64_t origin = heard_clocks_origin(node, told);
     clock->seems_set_back = may_be_held_up(node, clock, origin);
     if (clock->seems_set_back)
         return;
@@ -152,34 +128,15 @@ void lone_clock_hear(struct node *node, uint32_t member, struct wall_time told) 
     review(node);
 }
 
-static uint64_t find_witness(const struct node *node, uint32_t against) {
-    for (uint32_t member = 0; members_next(node, &member); member++) {
-        if (is_witness(node, member) && !is_far(node, member) &&
-            !clock_skew_share_host(node, against, member))
-            return node->member_ids[member];
-    }
-    return 0;
-}
-
-uint64_t lone_clock_witness(const struct node *node, uint32_t member) {
-    bool is_off = is_far(node, member) || clock_of(node, member)->seems_set_back;
-    return is_off ? find_witness(node, member) : 0;
-}
-
-uint64_t lone_clock_first_witness(const struct node *node, uint32_t member, uint64_t told) {
-    bool is_off = told != 0 && distance(origin_of(node, (struct wall_time){told}),
-                                        node->peers->clock.origin) >= LIMIT_MILLISECONDS;
-    return is_off ? find_witness(node, member) : 0;
-}
-
 void lone_clock_note_witness(struct node *node, uint32_t member, uint64_t id) {
-    clock_of(node, member)->witness = id;
+    heard_clock_of(node, member)->witness = id;
 }
 
 static bool hears_of_other_time(const struct node *node) {
     for (uint32_t member = 0; members_next(node, &member); member++) {
-        if (is_witness(node, member) && (clock_of(node, member)->seems_set_back ||
-                                         !agrees(node, member, node->peers->clock.origin)))
+        if (heard_clocks_is_witness(node, member) &&
+            (heard_clock_of(node, member)->seems_set_back ||
+             !heard_clocks_agrees(node, member, node->peers->clock.origin)))
             return true;
     }
     return false;
@@ -211,9 +168,9 @@ void lone_clock_explain(struct node *node, struct buffer *to) {
     const struct lone_clock *own = &node->peers->clock;
     if (!own->is_alone)
         return;
-    int64_t other = clock_of(node, own->witnesses[0])->origin;
+    int64_t other = heard_clock_of(node, own->witnesses[0])->origin;
     text_append(to, "serves no keys, because its clock is ");
-    clock_skew_append_span(to, distance(own->origin, other));
+    clock_skew_append_span(to, heard_clocks_distance(own->origin, other));
     text_append(to, own->origin > other ? " ahead of those of " : " behind those of ");
     buffer_append(to, node->members[own->witnesses[0]].name);
     text_append(to, " and ");

@@ -19,17 +19,9 @@
 #define DUNLIN_NODE_LONE_CLOCK_H
 
 #include "engine/base/bytes.h"
-#include "engine/base/units.h"
+#include "engine/node/peers/heard_clocks.h"
 
 struct node;
-
-/* One member's clock. The zero value has not been heard. */
-struct heard_clock {
-    bool is_known, seems_set_back;
-    int64_t origin; /* its time of day in milliseconds, less this node's monotonic time */
-    struct instant set_back_at;
-    uint64_t witness; /* as the member has last told it: lone_clock_witness() */
-};
 
 struct lone_clock {
     int64_t origin;   /* of this node's clock, at the last review */
@@ -45,11 +37,6 @@ void lone_clock_look(struct node *node);
  * jumped, or this machine was suspended, and one answer shows that. */
 void lone_clock_ask(struct node *node);
 void lone_clock_hear(struct node *node, uint32_t member, struct wall_time told);
-/* For a member whose clock is far off: the id of one on a third host that agrees with this node, or
- * 0. So a node that starts while another is down still learns that two hosts are against it. */
-uint64_t lone_clock_witness(const struct node *node, uint32_t member);
-/* The same for a member whose hello has this time in milliseconds. */
-uint64_t lone_clock_first_witness(const struct node *node, uint32_t member, uint64_t told);
 /* Before lone_clock_hear(), with what the same message says. */
 void lone_clock_note_witness(struct node *node, uint32_t member, uint64_t id);
 /* With each heartbeat. True while the clock has stood alone for longer than it takes to hear that
