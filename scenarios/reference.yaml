@@ -7,6 +7,6 @@ duration: 60s
 converge_within: 60s
 cluster:
   nodes: 5
-  keyspace: {n: 3, r: 2, w: 2}
+  keyspace: {n: 3, r: 2, w: 2, dw: 0}
 clients:
   - {name: client, count: 10, node: any, rate: 100, keys: 1000, value_size: 100, mix: {get: 1, set: 1}}
