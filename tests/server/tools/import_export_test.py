@@ -195,7 +195,7 @@ class Redis(ClusterTest):
         return self.dunlin("import", "--from-redis", f"127.0.0.1:{port}", "--address",
                            cluster.address, *options, code=code)
 
-    def test_strings_are_imported_and_all_else_is_named(self):
+    def test_strings_and_hashes_are_imported_and_all_else_is_named(self):
         (port, _), cluster = self.redis(), self.cluster(2, "databases: 1\n")
         ask_all(port, SETS + [
             ("HSET", "hash", "f", "v"), ("LPUSH", b"list\n\xff", "v"),
@@ -205,15 +205,18 @@ class Redis(ClusterTest):
         self.assertIn("--redis-password", self.take(cluster, port, code=1))
         self.assertIn("WRONGPASS", self.take(cluster, port, "--redis-password", "no", code=1))
         said = self.take(cluster, port, "--redis-password", "secret", code=3)
-        for line in ("(hash): hash", "(list): list\\x0a\\xff", "1048576): big",
-                     "(database 3): other", "type not supported for this key: 2", "too large: 2",
-                     f"imported {len(VALUES) + 1} keys"):
+        for line in ("(list): list\\x0a\\xff", "1048576): big",
+                     "(database 3): other", "type not supported for this key: 1", "too large: 2",
+                     f"imported {len(VALUES) + 2} keys"):
             self.assertIn(line, said)
+        self.assertEqual(ask(cluster.port, "HGET", "hash", "f"), b"v")
+        ask(cluster.port, "DEL", "hash")
         self.assertEqual(cluster.contents(), CONTENTS | {b"brief": [b"v"]})
         self.assertIn(ask(cluster.port, "TTL", "brief"), range(8000, 9060))
         self.assertIn(" s): brief", self.take(cluster, port, "--redis-password", "secret",
                                               "--drop-expiry", code=3))
         self.assertEqual(ask(cluster.port, "TTL", "brief"), -1)
+        ask(cluster.port, "DEL", "hash")
         self.take(cluster, port, "--redis-password", "secret", "--database", "3", code=0)
         self.assertEqual(cluster.contents(), CONTENTS | {b"brief": [b"v"], b"other": [b"v"]})
 
