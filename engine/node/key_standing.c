@@ -23,8 +23,8 @@ void node_key_standing(const struct node *node, struct bytes key, struct key_sta
     }
     standing->before = &place.keyspace->before;
     standing->after = &place.keyspace->after;
-    standing->is_in_sync = place.self_is_owner &&
-                           trust_answers_reads(&node->replica->trust, place.partition, key_class);
-    standing->knows_promises = node->replica->voting.acceptor.promises.is_whole;
+    standing->is_in_sync =
+        place.self_is_owner && replica_may(node, DUTY_READ, place.partition, place.keyspace);
+    standing->knows_promises = voting_knows_all_promises(node);
     standing->known = horizon_known(node, &place);
 }

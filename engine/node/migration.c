@@ -8,7 +8,6 @@
 #include "engine/node/stopping.h"
 
 enum store_status migration_finish(struct node *node) {
-    struct records *records = &node->replica->records;
     if (loss_is_unsaved(node)) {
         loss_stage(node);
         cluster_version_save(node);
@@ -18,7 +17,7 @@ enum store_status migration_finish(struct node *node) {
         node_fail(node, bytes_of_text("the disk is full: free some space for the migration"));
     if (status != STORE_OK)
         return status;
-    if (!records_is_durable(records, NODE_RECORD_DIRECTORIES, store_durable(node->store)))
+    if (!replica_record_is_durable(node, NODE_RECORD_DIRECTORIES))
         return STORE_NEED_BLOCK;
     cluster_version_mark(node);
     narrate(node, NOTE_INFO, "has migrated its directory");

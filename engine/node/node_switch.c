@@ -90,9 +90,7 @@ static void wake(struct node *node, uint64_t number) {
         scrub_wake(node, number);
         break;
     case NUMBER_INDEX_WALK:
-        index_walk_wake(node, &node->replica->expiry.walk, number);
-        index_walk_wake(node, &node->replica->hint_shedding.walk, number);
-        index_walk_wake(node, &node->replica->reaper.walk, number);
+        gc_wake_walks(node, number);
         break;
     }
 }
@@ -117,7 +115,7 @@ void switch_answers(struct node *node, enum answers answers) {
     }
     if (bytes < BYTES_PER_CALL_MAX)
         return;
-    deadlines_set(&node->deadlines, &node->replica->answers_timer, node->now);
+    replica_answer_soon(node);
 }
 
 void switch_ready(struct node *node) {
@@ -130,17 +128,17 @@ void switch_ready(struct node *node) {
  * the room would go to whoever happens to be first when it comes. What a long step leaves goes on
  * when the disk has done that step's work. */
 static void serve_queue(struct node *node, enum room room) {
-    const struct number_queue *queue = &node->replica->busy[room];
     uint64_t waiter;
-    for (size_t left = queue->count; left > 0; left--) {
+    for (size_t left = replica_count_for_room(node, room); left > 0; left--) {
         if ((room == ROOM_TO_WRITE && store_delays_writes(node->store, node->now)) ||
             !replica_next_for_room(node, room, &waiter))
             return;
-        size_t before = queue->count;
+        size_t before = replica_count_for_room(node, room);
         wake(node, waiter);
-        if (queue->count > before)
+        bool waits_again = replica_count_for_room(node, room) > before;
+        if (waits_again)
             replica_keep_place(node, room, waiter);
-        if (queue->count > before || scheduler_step_is_long(&node->scheduler))
+        if (waits_again || scheduler_step_is_long(&node->scheduler))
             return;
     }
 }

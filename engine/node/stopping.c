@@ -139,8 +139,7 @@ void stopping_go_on(struct node *node) {
         return;
     if (!node->close_began)
         say_farewell_in_time(node);
-    bool idle = node->coordinator->requests.under_way == 0 && node->replica->jobs_in_use == 0 &&
-                node->replica->written.count == 0 && node->replica->durable.count == 0 &&
+    bool idle = node->coordinator->requests.under_way == 0 && replica_is_idle(node) &&
                 farewell_is_over(node) && !node->identity.is_unsaved;
     if (!node->close_began && (idle || node->lifecycle->stop_timer.position == 0))
         begin_close(node);

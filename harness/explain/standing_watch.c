@@ -35,9 +35,9 @@ static bool is_in_quarantine(const struct node *node, uint16_t partition) {
 static const char *own_part(const struct node *node, uint16_t partition) {
     if (!member_owns(node, partition, KEYS_ANY, node->self))
         return "it is no replica";
-    if (trust_is_out_of_sync(&node->replica->trust, partition))
+    if (trust_is_out_of_sync(replica_trust(node), partition))
         return "it has yet to get it";
-    if (trust_must_sync(&node->replica->trust, partition))
+    if (trust_must_sync(replica_trust(node), partition))
         return "it has yet to compare it";
     return is_in_quarantine(node, partition) ? "its copy counts, though a part is in quarantine"
                                              : "its copy counts";
@@ -60,7 +60,7 @@ void standing_watch_look(struct standing_watch *watch, const struct node *node, 
                          struct recording *recording) {
     uint64_t state = hash_mix(
         hash_mix(node->map, node->entropy),
-        hash_mix(trust_count_to_sync(&node->replica->trust), store_damage_changes(node->store)));
+        hash_mix(trust_count_to_sync(replica_trust(node)), store_damage_changes(node->store)));
     if (state == watch->states[like.host])
         return;
     watch->states[like.host] = state;
@@ -69,7 +69,7 @@ void standing_watch_look(struct standing_watch *watch, const struct node *node, 
         uint64_t id = (uint64_t)like.host << 16 | partition;
         void *before = id_map_remove(&watch->sentences, id);
         bool begins = before == NULL && node->moving.phase == MOVING_NOT;
-        if (begins && trust_is_out_of_sync(&node->replica->trust, partition))
+        if (begins && trust_is_out_of_sync(replica_trust(node), partition))
             continue;
         buffer_clear(&text);
         describe(node, partition, &text);

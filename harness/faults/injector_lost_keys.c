@@ -24,7 +24,7 @@ static bool waits_for_operator(const struct injector *injector, const struct nod
         return !injector_awaits_volume(injector);
     return injector->history->faults_active == 0 &&
            (only_copy_blocks_move(node) ||
-            (node->replica->has_refused_lost_key && healing_count_beyond(node) > 0));
+            (only_copy_has_refused(node) && healing_count_beyond(node) > 0));
 }
 
 void injector_restart(struct injector *injector, uint32_t index) {

@@ -49,7 +49,7 @@ static void put_trees(struct state_log *log, const struct node_look *look) {
     /* Recovery and a recount change trees without writing an entry. */
     uint64_t total = store_digest_total(look->node->store);
     bool is_any = observed_change(&seen->trees, total) && count == 0;
-    is_any |= observed_change(&seen->recounts, look->node->replica->recount.done + 1);
+    is_any |= observed_change(&seen->recounts, replica_recount(look->node)->done + 1);
     for (uint32_t i = 0; is_any && i < look->node->config.partition_count; i++)
         put_partition(log, look, i);
     for (uint32_t i = 0; i < count; i++) {

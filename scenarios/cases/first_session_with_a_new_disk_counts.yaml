@@ -1,8 +1,8 @@
 # A member with a new disk voids the anti-entropy sessions so far, but not the next one. The run has
 # time for one round of sessions, which tombstone GC needs.
 # proof: engine/node/peer_dispatch.c
-# - trust_void_sessions(&node->replica->trust, member);
-# + trust_session_answered(&node->replica->trust, member, 0);
+# - trust_void_sessions(replica_trust_to_change(node), member);
+# + trust_session_answered(replica_trust_to_change(node), member, 0);
 name: first_session_with_a_new_disk_counts
 duration: 8s
 cluster:

@@ -1,7 +1,7 @@
 # A joining node votes only after it has heard all replicas. While one is dead, some locks stop, and
 # `status` must say so.
 # proof: engine/node/replica/loss/loss_votes.c
-# - || !loss_knows_promises(node, &place)
+# - || !replica_may(node, DUTY_PROMISE, partition, place.keyspace)
 # + || false
 name: joiner_cannot_vote_beside_a_dead_replica
 duration: 5s

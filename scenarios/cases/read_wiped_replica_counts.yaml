@@ -4,8 +4,8 @@
 # regular_reads: a read of k7 that began at 1.820600 s gave nothing and missed write #1, which had
 # been acknowledged at 1.723145 s
 # proof: engine/node/replica/replica.c
-# - placement_is_heard(&place) && trust_answers_reads
-# + placement_is_heard(&place) || trust_answers_reads
+# - placement_is_heard(&place) && replica_may
+# + placement_is_heard(&place) || replica_may
 name: read_wiped_replica_counts
 duration: 1820384170ns
 converge_within: 60s

@@ -1,7 +1,7 @@
 # Large values on a slow disk leave the store without room. The increments that wait for it must be
 # applied in the order in which they came, however many disk operations end before there is room.
 # proof: engine/node/node_switch.c
-# - if (queue->count > before) replica_keep_place(node, room, waiter);
+# - if (waits_again) replica_keep_place(node, room, waiter);
 name: writes_wait_for_room_in_order
 duration: 3s
 cluster:

@@ -3,7 +3,7 @@
 #include "engine/data/merkle.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 #include "engine/node/replica/trees.h"
 #include "engine/node/shape/shape.h"
 #include "tests/node/support/whole/small_cluster.h"

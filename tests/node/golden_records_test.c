@@ -4,7 +4,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/lifecycle.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 #include "engine/node/shape/shape.h"
 #include "tests/node/support/whole/small_cluster.h"
 #include "tests/support/golden.h"

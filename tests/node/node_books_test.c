@@ -1,7 +1,7 @@
 /* What a node counts is what its store holds (small_cluster_audit()), after any history; and in the
  * end no hint, tombstone or grave is left. */
 #include "engine/base/prng.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 #include "tests/node/support/whole/small_cluster.h"
 
 #include <setjmp.h>

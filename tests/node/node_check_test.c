@@ -6,7 +6,7 @@
 #include "engine/node/lifecycle.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/repair/repair.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 #include "tests/node/support/whole/small_cluster.h"
 
 #include <setjmp.h>

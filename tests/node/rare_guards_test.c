@@ -2,7 +2,7 @@
 #include "engine/base/hash.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/repair/repair.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 #include "engine/node/shape/shape.h"
 #include "tests/node/support/whole/repair_cluster.h"
 

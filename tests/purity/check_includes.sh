@@ -222,6 +222,15 @@ check_gc_interface() {
     done
 }
 
+# Other modules ask the replica whether it counts (duty.h), and do not decide that from its state.
+check_private_replica() {
+    local file
+    for file in $(grep -rlE 'replica/replica_state\.h|\btrust_answers_reads\(' \
+        engine sim harness reports server --include='*.[ch]'); do
+        [[ $file = engine/node/replica/* ]] || fail "$file looks into the replica, past duty.h"
+    done
+}
+
 check_cycles() {
     touch "$work/edges"
     tsort "$work/edges" >/dev/null 2>"$work/cycles" ||
@@ -342,6 +351,7 @@ check_includes
 check_doors
 check_owners
 check_gc_interface
+check_private_replica
 check_cycles
 check_floating_point
 check_symbols

@@ -68,7 +68,7 @@ static void encode_knowledge(const struct node *node, struct buffer *to) {
 }
 
 static void state_peers(const struct node *node, struct backup_statement *statement) {
-    const struct trust *trust = &node->replica->trust;
+    const struct trust *trust = replica_trust(node);
     for (uint32_t member = 0; members_next(node, &member); member++) {
         struct stated_peer peer = {.id = node->member_ids[member],
                                    .is_uncompared = trust->peers[member].shares &&
@@ -81,7 +81,7 @@ static void state_peers(const struct node *node, struct backup_statement *statem
 }
 
 static void state_partitions(const struct node *node, struct backup_statement *statement) {
-    const struct trust *trust = &node->replica->trust;
+    const struct trust *trust = replica_trust(node);
     for (uint32_t i = 0; i < trust->own.count; i++) {
         uint16_t partition = trust->own.items[i];
         struct preference preference = preference_of(node, partition, KEYS_ANY);

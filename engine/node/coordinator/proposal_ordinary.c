@@ -212,7 +212,7 @@ enum mint_outcome ordinary_store(struct node *node, struct request *proposal,
         buffer_clear(mint->object);
         buffer_append(mint->object, loaded->stored);
         mint->dot = tries_again ? state->dot : (struct dot){0};
-        mint->sequence = node->replica->last_sequence;
+        mint->sequence = replica_last_sequence(node);
     }
     if (outcome == MINT_DONE && mint->dot.counter != 0)
         state->ordinary.digest = digest_of(buffer_bytes(mint->object), loaded->place.hash);

@@ -12,7 +12,7 @@ static struct timestamp greatest_known(const struct node *node) {
 }
 
 static bool keeps_hints_for(const struct node *node, uint32_t member) {
-    return node->replica->hints.members[member].count > 0;
+    return replica_hints(node)->members[member].count > 0;
 }
 
 void flush_cutoff_answer(struct node *node, struct link_id link,

@@ -76,7 +76,7 @@ void exchange_on_merged(struct node *node, const struct replica_answer *answer) 
 }
 
 void exchange_look_at_space(struct node *node) {
-    if (trust_count_to_sync(&node->replica->trust) == 0 || replica_lacks_space(node))
+    if (trust_count_to_sync(replica_trust(node)) == 0 || replica_lacks_space(node))
         return;
     for (uint32_t member = 0; members_next(node, &member); member++) {
         if (!is_self(node, member) && exchange_at(node, member)->terms.was_full &&
@@ -273,12 +273,12 @@ void exchange_on_sync_reply(struct node *node, uint32_t member,
     if (!is_current || !exchange->batches[place].in_use)
         return;
     struct exchange_batch *batch = &exchange->batches[place];
-    trust_session_answered(&node->replica->trust, member, message->incarnation);
+    trust_session_answered(replica_trust_to_change(node), member, message->incarnation);
     exchange->terms.peer_is_full = message->status == PEER_NO_SPACE;
     bool is_outlasted = exchange_terms_outlasts_refusal(&exchange->terms);
     MARK_IF(node, is_outlasted, SESSION_OUTLASTS_FULL_PEER, .member = member);
     if (is_outlasted)
-        trust_note_refused(&node->replica->trust);
+        trust_note_refused(replica_trust_to_change(node));
     if (message->status != PEER_OK)
         exchange_terms_note_refusal(&exchange->terms);
     if ((message->status != PEER_OK && !is_outlasted) ||

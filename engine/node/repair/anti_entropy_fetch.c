@@ -6,7 +6,7 @@
 
 /* Bytes that may be on their way here, or wait to be merged. */
 static uint64_t fetch_window(const struct node *node, const struct exchange *exchange) {
-    uint32_t sharers = node->replica->trust.partner_count + 1;
+    uint32_t sharers = replica_trust(node)->partner_count + 1;
     uint64_t share = node->budget.bytes_max / EXCHANGE_MEMORY_PARTS / sharers;
     /* Until an entry has found space here again, a page has only one. */
     bool probes = exchange_terms_probes_self(&exchange->terms) && replica_lacks_space(node);
@@ -228,7 +228,7 @@ void exchange_on_entries(struct node *node, uint32_t member, const struct peer_m
         exchange_fail(node, member);
         return;
     }
-    trust_session_answered(&node->replica->trust, member, message->incarnation);
+    trust_session_answered(replica_trust_to_change(node), member, message->incarnation);
     pace_answered(&exchange->pace, message->payload.size, exchange->asked_at[exchange->asked_first],
                   node->now);
     exchange->asked_first = (exchange->asked_first + 1) % EXCHANGE_PAGES;

@@ -6,15 +6,15 @@
 #include "engine/node/replica/replica.h"
 
 static bool must_compare_with(const struct node *node, uint16_t partition, uint32_t member) {
-    return trust_must_sync(&node->replica->trust, partition) && !recount_is_due(node, partition) &&
-           !trust_has_synced(&node->replica->trust, partition, member) &&
-           !trust_has_given(&node->replica->trust, partition, member) &&
+    return trust_must_sync(replica_trust(node), partition) && !recount_is_due(node, partition) &&
+           !trust_has_synced(replica_trust(node), partition, member) &&
+           !trust_has_given(replica_trust(node), partition, member) &&
            trees_are_shared(node, partition, member);
 }
 
 /* Whether this node has yet to learn from this peer what it should hold. */
 bool exchange_is_eager(const struct node *node, uint32_t member) {
-    const struct trust *trust = &node->replica->trust;
+    const struct trust *trust = replica_trust(node);
     if (trust_count_to_sync(trust) == 0 || !trust->peers[member].shares)
         return false;
     for (uint32_t i = 0; i < trust->own.count; i++) {
@@ -26,7 +26,7 @@ bool exchange_is_eager(const struct node *node, uint32_t member) {
 
 /* Whether all of that waits for first copies from other peers. */
 static bool others_come_first(const struct node *node, uint32_t member) {
-    const struct trust *trust = &node->replica->trust;
+    const struct trust *trust = replica_trust(node);
     for (uint32_t i = 0; i < trust->own.count; i++) {
         if (must_compare_with(node, trust->own.items[i], member) &&
             !first_copy_comes_before(node, trust->own.items[i], member))
@@ -71,7 +71,7 @@ void exchange_schedule_next(struct node *node, uint32_t member, bool failed) {
     struct duration retry = exchange_terms_retry(&exchange->terms);
     if (exchange->is_suspended || exchange_is_eager(node, member))
         schedule(node, member, failed ? retry : duration_of_milliseconds(1));
-    else if (interval > 0 && node->replica->trust.peers[member].shares)
+    else if (interval > 0 && replica_trust(node)->peers[member].shares)
         schedule(node, member, draw_wait(node, exchange));
     if (failed && exchange->terms.refusals > 0 && exchange->timer.position != 0)
         deadlines_set(&node->deadlines, &exchange->timer,

@@ -15,7 +15,7 @@ static bool begins_at_the_end(const struct node *node, uint32_t member) {
 
 static void collect_partition(struct node *node, uint32_t member, uint16_t partition) {
     struct exchange *exchange = exchange_at(node, member);
-    const struct trust *trust = &node->replica->trust;
+    const struct trust *trust = replica_trust(node);
     if (recount_is_due(node, partition) || first_copy_comes_before(node, partition, member)) {
         exchange_terms_leave_out_trees(&exchange->terms);
         return;
@@ -43,12 +43,12 @@ static uint32_t group_before(const struct trust *trust, uint32_t end) {
 /* From the end, partitions come in groups that ascend: the peer reads ahead only that way. */
 static void collect_trees(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
-    struct trust *trust = &node->replica->trust;
+    struct trust *trust = replica_trust_to_change(node);
     bool is_reversed = begins_at_the_end(node, member);
     exchange->trees.count = exchange->known.count = 0;
     kept_statement_deinit(&exchange->peer);
     exchange->can_close_holes = loss_can_close_holes(node);
-    if (node->replica->recount.left > 0)
+    if (replica_recount(node)->left > 0)
         exchange_terms_leave_out_trees(&exchange->terms);
     for (uint32_t end = trust->own.count; end > 0;) {
         uint32_t first = is_reversed ? group_before(trust, end) : 0;
@@ -66,7 +66,7 @@ static bool should_only_give(const struct node *node, const struct exchange *exc
     bool gives = exchange_terms_is_urgent(&exchange->terms) && replica_lacks_space(node);
     for (uint32_t i = 0; gives && i < exchange->trees.count; i++)
         gives =
-            trust_may_only_give(&node->replica->trust, partition_of_tree(exchange->trees.items[i]));
+            trust_may_only_give(replica_trust(node), partition_of_tree(exchange->trees.items[i]));
     return gives;
 }
 
@@ -82,14 +82,14 @@ static void note_given(struct node *node, uint32_t member) {
     MARK(node, SESSION_ONLY_GAVE, .member = member, .number = node->member_ids[member],
          .value = bytes_of(exchange->trees.items, exchange->trees.count * sizeof(uint32_t)));
     for (uint32_t i = 0; i < exchange->trees.count; i++)
-        trust_note_given(&node->replica->trust, partition_of_tree(exchange->trees.items[i]),
+        trust_note_given(replica_trust_to_change(node), partition_of_tree(exchange->trees.items[i]),
                          member);
 }
 
 /* All that a session proves follows from here. */
 static void take_proof(struct node *node, uint32_t member) {
     const struct exchange *exchange = exchange_at(node, member);
-    struct trust *trust = &node->replica->trust;
+    struct trust *trust = replica_trust_to_change(node);
     CHECK(exchange_terms_stores(&exchange->terms));
     MARK(node, SESSION_COMPLETE, .member = member, .number = node->member_ids[member],
          .value = bytes_of(exchange->trees.items, exchange->trees.count * sizeof(uint32_t)));
@@ -121,7 +121,7 @@ static void take_proof(struct node *node, uint32_t member) {
 
 void exchange_credit_trees(struct node *node, uint32_t member) {
     const struct exchange *exchange = exchange_at(node, member);
-    if (!trust_session_counts(&node->replica->trust, member))
+    if (!trust_session_counts(replica_trust(node), member))
         MARK(node, SESSION_VOIDED);
     else if (!exchange_terms_stores(&exchange->terms))
         note_given(node, member);

@@ -6,7 +6,7 @@
 
 void filling_note(struct node *node) {
     struct filling *filling = &node->repair->filling;
-    uint32_t left = trust_count_to_sync(&node->replica->trust);
+    uint32_t left = trust_count_to_sync(replica_trust(node));
     if (left == 0 || left > filling->partitions)
         *filling = (struct filling){.began = node->now, .partitions = left};
 }
@@ -35,7 +35,7 @@ static void mark_compared(const struct node *node, uint16_t partition, bool *has
     struct preference preference = preference_of(node, partition, KEYS_ANY);
     for (uint32_t i = 0; i < preference.owners; i++) {
         uint32_t member = preference.list[i];
-        if (!is_self(node, member) && trust_has_synced(&node->replica->trust, partition, member))
+        if (!is_self(node, member) && trust_has_synced(replica_trust(node), partition, member))
             mark(node, member, partition, has_come);
     }
 }
@@ -46,7 +46,7 @@ static uint32_t count_to_come(const struct node *node) {
     for (uint32_t member = 0; members_next(node, &member); member++)
         mark_passed(node, member, has_come);
     for (uint16_t partition = 0; partition < node->config.partition_count; partition++) {
-        if (!trust_must_sync(&node->replica->trust, partition))
+        if (!trust_must_sync(replica_trust(node), partition))
             continue;
         mark_compared(node, partition, has_come);
         count += !has_come[partition];
@@ -57,7 +57,7 @@ static uint32_t count_to_come(const struct node *node) {
 
 struct filling_progress filling_progress(const struct node *node) {
     const struct filling *filling = &node->repair->filling;
-    if (trust_count_to_sync(&node->replica->trust) == 0)
+    if (trust_count_to_sync(replica_trust(node)) == 0)
         return (struct filling_progress){.percent = 100};
     uint64_t left = filling->partitions == 0 ? 0 : count_to_come(node);
     if (left >= filling->partitions)

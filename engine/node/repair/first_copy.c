@@ -4,11 +4,11 @@
 #include "engine/node/replica/replica.h"
 
 static const struct replica_set *replicas_of(const struct node *node, uint32_t partition) {
-    return &node->replica->trust.partitions[partition].replicas;
+    return &replica_trust(node)->partitions[partition].replicas;
 }
 
 bool first_copy_is_missing(const struct node *node, uint16_t partition) {
-    const struct trust *trust = &node->replica->trust;
+    const struct trust *trust = replica_trust(node);
     if (node->moving.phase != MOVING_FILLING || !replicas_of(node, partition)->moves ||
         !trust_is_out_of_sync(trust, partition))
         return false;

@@ -143,7 +143,7 @@ static void take_mismatch(struct node *node, uint16_t partition) {
     replica_note_loss(node, LOSS_WRONG_TREE, partition);
     (void)replica_save_records(node);
     recount_want(node, partition);
-    if (node->replica->scrub.left == 0)
+    if (replica_scrub(node)->left == 0)
         scrub_all(node);
 }
 
@@ -181,10 +181,10 @@ void healing_note_map_read(struct node *node) {
 
 bool healing_is_looking(const struct node *node) {
     const struct healing *healing = &node->repair->healing;
-    return healing->awaits_members || healing->has_news || node->replica->scrub.mismatch != 0 ||
-           node->replica->recount.leftovers_wait ||
+    return healing->awaits_members || healing->has_news || replica_scrub(node)->mismatch != 0 ||
+           replica_recount(node)->leftovers_wait ||
            healing->changes != store_damage_changes(node->store) ||
-           (node->phase != NODE_RECOVERING && node->replica->loss.has_news);
+           (node->phase != NODE_RECOVERING && replica_loss(node)->has_news);
 }
 
 static void kick_exchanges(struct node *node) {
@@ -196,13 +196,13 @@ static void kick_exchanges(struct node *node) {
 
 static bool has_work_left(const struct node *node) {
     struct store_damage damage;
-    return node->replica->loss.holes.count > 0 || node->repair->losses.bad_blocks > 0 ||
+    return replica_holes(node)->count > 0 || node->repair->losses.bad_blocks > 0 ||
            store_next_damage(node->store, 0, &damage);
 }
 
 static void look_at_losses(struct node *node) {
     losses_look(node);
-    if (node->replica->loss.holes.count > 0)
+    if (replica_holes(node)->count > 0)
         kick_exchanges(node);
 }
 
@@ -212,13 +212,13 @@ enum healing_find healing_look(struct node *node) {
         healing->awaits_members = false;
         schedule(node, (struct duration){0});
     }
-    if (node->replica->loss.has_news) {
+    if (replica_loss(node)->has_news) {
         look_at_losses(node);
         if (has_work_left(node))
             schedule(node, (struct duration){0});
     }
     uint16_t partition;
-    if (scrub_take_mismatch(&node->replica->scrub, &partition) &&
+    if (scrub_take_mismatch(replica_scrub_to_change(node), &partition) &&
         !has_new_damage(node, partition)) {
         take_mismatch(node, partition);
         healing->has_news = true;
@@ -235,7 +235,7 @@ enum healing_find healing_look(struct node *node) {
         return may_lack_dots ? HEALING_FINDS_DOTS : HEALING_FINDS_DAMAGE;
     }
     /* Tombstone GC and expiry have passed over the keys that are given up now. */
-    if (changes != healing->changes && node->replica->accepted_last > 0) {
+    if (changes != healing->changes && only_copy_last_given_up(node) > 0) {
         gc_on_rescan_end(node);
         expiry_revisit_all(node);
     }
@@ -257,17 +257,17 @@ void healing_recount_all(struct node *node) {
 }
 
 void healing_resume_recount(struct node *node) {
-    recount_distrust_digests(&node->replica->recount);
+    recount_distrust_digests(replica_recount_to_change(node));
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
-        if (node->replica->conversion.is_due || filing_was_left(node, partition))
+        if (conversion_is_due(node) || filing_was_left(node, partition))
             recount_want(node, partition);
     }
-    MARK_IF(node, node->replica->recount.left < node->config.partition_count, RECOUNT_RESUMED);
+    MARK_IF(node, replica_recount(node)->left < node->config.partition_count, RECOUNT_RESUMED);
     healing_kick(node);
 }
 
 void healing_kick(struct node *node) {
-    if (node->replica->recount.left > 0)
+    if (replica_recount(node)->left > 0)
         schedule(node, (struct duration){0});
 }
 
@@ -276,7 +276,7 @@ static void go_on_recounting(struct node *node) {
     enum store_status status = recount_advance(node);
     if (status == STORE_NEED_BLOCK)
         return;
-    if (node->replica->recount.left == 0)
+    if (replica_recount(node)->left == 0)
         kick_exchanges(node);
     schedule(node, status == STORE_OK ? (struct duration){0} : duration_of_milliseconds(10));
 }
@@ -288,7 +288,7 @@ static void go_on_recounting(struct node *node) {
 static bool can_be_healed(const struct node *node, const struct store_damage *damage) {
     bool single = node->classes[KEYS_ALL].before == 1;
     return !single || !meets_space(damage, ENTRY_DATA) ||
-           damage->id <= node->replica->accepted_last;
+           damage->id <= only_copy_last_given_up(node);
 }
 
 uint64_t healing_count_beyond(const struct node *node) {
@@ -302,7 +302,7 @@ uint64_t healing_count_beyond(const struct node *node) {
  * says that members may have joined since, so it stays until the node has heard one. */
 static bool may_hide_members(const struct node *node, const struct store_damage *damage) {
     if (damage->id > node->repair->healing.before_map || has_confirmed_map(node) ||
-        damage->id <= node->replica->accepted_last)
+        damage->id <= only_copy_last_given_up(node))
         return false;
     return meets_map(damage);
 }
@@ -324,10 +324,10 @@ static bool is_complete(struct node *node, const struct store_damage *damage) {
     bool all = meets_all_partitions(damage) && spoils_trees(damage);
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
         bool meets = damage_meets_partition(damage, partition);
-        const struct hole *hole = &node->replica->loss.holes.of[partition];
+        const struct hole *hole = &replica_holes(node)->of[partition];
         if ((meets || all) && recount_is_due(node, (uint16_t)partition))
             return false;
-        if (meets && (trust_is_out_of_sync(&node->replica->trust, (uint16_t)partition) ||
+        if (meets && (trust_is_out_of_sync(replica_trust(node), (uint16_t)partition) ||
                       (hole->open[HOLE_IN_QUARANTINE] & ~hole->dormant) != 0))
             return false;
     }
@@ -348,14 +348,14 @@ static void note_beyond_healing(struct node *node, const struct store_damage *da
 static bool is_durable(struct node *node) {
     struct healing *healing = &node->repair->healing;
     struct store_damage damage = {0};
-    uint64_t complete = node->replica->trust.generation;
+    uint64_t complete = replica_trust(node)->generation;
     while (store_next_damage(node->store, damage.id, &damage)) {
         if (is_complete(node, &damage))
             complete = hash_mix(complete, damage.id);
     }
     if (complete != healing->complete) {
         healing->complete = complete;
-        healing->complete_sequence = node->replica->last_sequence;
+        healing->complete_sequence = replica_last_sequence(node);
     }
     return store_durable(node->store) >= healing->complete_sequence;
 }
@@ -392,9 +392,9 @@ void healing_continue(struct node *node) {
         return;
     /* No news comes when a recount ends, or when a replica is within reach again. */
     bool has_bad_blocks = node->repair->losses.bad_blocks > 0;
-    if (node->replica->recount.left == 0 || has_bad_blocks)
+    if (replica_recount(node)->left == 0 || has_bad_blocks)
         look_at_losses(node);
-    if (node->replica->recount.left > 0)
+    if (replica_recount(node)->left > 0)
         go_on_recounting(node);
     else if (look_for_healed(node) || has_bad_blocks)
         schedule(node, duration_of_milliseconds(LOOK_EVERY_MILLISECONDS));
@@ -407,6 +407,6 @@ void healing_accept_losses(struct node *node) {
 }
 
 void healing_wake(struct node *node) {
-    if (node->phase == NODE_SERVING && node->replica->recount.phase == RECOUNT_COUNTING)
+    if (node->phase == NODE_SERVING && replica_recount(node)->phase == RECOUNT_COUNTING)
         healing_kick(node);
 }

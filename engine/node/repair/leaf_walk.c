@@ -42,7 +42,7 @@ void leaf_walk_deinit(struct leaf_walk *walk) {
 /* --- notes ------------------------------------------------------------------------------------ */
 
 static uint64_t room_for_notes(const struct node *node) {
-    uint32_t sharers = node->replica->trust.partner_count + 1;
+    uint32_t sharers = replica_trust(node)->partner_count + 1;
     return min_u64(node->budget.bytes_max / NOTES_MEMORY_PARTS / sharers, NOTES_BYTES_MAX);
 }
 
@@ -241,7 +241,7 @@ void leaf_walk_pass(struct leaf_walk *walk, const struct leaf_entry *entry) {
 }
 
 bool leaf_walk_take_progress(const struct node *node, struct leaf_walk *walk) {
-    uint64_t slices = node->replica->scrub.demand_slices;
+    uint64_t slices = replica_scrub(node)->demand_slices;
     bool has_advanced = walk->has_advanced || (walk->awaits_scrub && slices != walk->scrub_slices);
     walk->has_advanced = false;
     walk->scrub_slices = slices;

@@ -9,7 +9,7 @@
 
 void losses_on_disk(struct node *node) {
     if (node->repair->losses.unreadable_changes != store_unreadable_changes(node->store) ||
-        (node->replica->loss.awaits_disk && loss_is_durable(node)))
+        (replica_loss(node)->awaits_disk && loss_is_durable(node)))
         loss_note_news(node);
 }
 
@@ -30,7 +30,7 @@ static void give_up_bad_blocks(struct node *node) {
 
 static void tell_replicas(struct node *node) {
     struct losses *losses = &node->repair->losses;
-    uint64_t changes = node->replica->loss.holes.changes + store_damage_changes(node->store) +
+    uint64_t changes = replica_holes(node)->changes + store_damage_changes(node->store) +
                        store_unreadable_changes(node->store);
     if (changes != losses->told_changes)
         loss_note_own_change(node);
@@ -43,7 +43,7 @@ static void tell_replicas(struct node *node) {
 
 static void log_report(struct node *node) {
     struct losses *losses = &node->repair->losses;
-    const struct holes *holes = &node->replica->loss.holes;
+    const struct holes *holes = replica_holes(node);
     if (holes->reported > 0 && !losses->is_logged) {
         MARK(node, LOSS_REPORTED);
         narrate(node, NOTE_ERROR,
@@ -78,6 +78,6 @@ void losses_accept(struct node *node) {
 }
 
 bool losses_are_reported(const struct node *node) {
-    return node->replica->loss.holes.reported > 0 || node->repair->losses.bad_blocks > 0 ||
+    return replica_holes(node)->reported > 0 || node->repair->losses.bad_blocks > 0 ||
            map_doubt_needs_operator(node);
 }

@@ -4,7 +4,7 @@
  *     holes and blocks   are told to the other replicas, which must not rely on this one there
  *     a hole that stays  is logged, and counted for `dunlin cluster status`
  *
- *     if (node->replica->loss.has_news) losses_look(node);
+ *     if (replica_loss(node)->has_news) losses_look(node);
  *     losses_accept(node);                              // dunlin cluster accept-loss
  */
 #ifndef DUNLIN_NODE_LOSSES_H

@@ -119,12 +119,12 @@ static void check_timers(const struct node *node, uint32_t member) {
         !membership_is_usable(node->membership, member))
         return;
     if (node->config.anti_entropy_interval.nanoseconds > 0 &&
-        node->replica->trust.peers[member].shares)
+        replica_trust(node)->peers[member].shares)
         CHECK(partner->exchange.timer.position != 0);
     if (node->config.handoff_interval.nanoseconds > 0 && hints_are_kept(node, member))
         CHECK(hint_pass_is_running(&partner->handoff.pass) ||
               partner->handoff.timer.position != 0 ||
-              node->replica->hints.members[member].is_fresh);
+              replica_hints(node)->members[member].is_fresh);
 }
 
 void repair_check(const struct node *node) {

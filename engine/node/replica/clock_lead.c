@@ -4,7 +4,7 @@
 #include "engine/base/min_max.h"
 #include "engine/node/core/core.h"
 #include "engine/node/replica/records.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 enum { NOTED_EVERY_SECONDS = 2, ROOM_MILLISECONDS_MAX = 1000, LEAD_LASTS_SECONDS = 60 };
 
@@ -110,4 +110,8 @@ void clock_lead_note_stop(struct node *node) {
     lead->bound = node->clock.last;
     save(node, lead);
     (void)replica_save_records(node);
+}
+
+struct instant clock_lead_starts_at(const struct node *node) {
+    return node->replica->clock_lead.starts_at;
 }

@@ -42,5 +42,6 @@ bool clock_lead_is_unnoted(const struct node *node);
 void clock_lead_settle(struct node *node);
 /* Saves the last timestamp in place of the bound, so that the next start need not wait. */
 void clock_lead_note_stop(struct node *node);
+struct instant clock_lead_starts_at(const struct node *node);
 
 #endif

@@ -2,7 +2,7 @@
 
 #include "engine/base/mark.h"
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 bool closing_has_begun(const struct node *node) {
     bool has_begun = false;

@@ -5,7 +5,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/replica/records.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 void conversion_load(struct node *node, struct bytes saved) {
     struct conversion *conversion = &node->replica->conversion;
@@ -97,4 +97,8 @@ void conversion_settle(struct node *node) {
     if (conversion->unsaved)
         records_stage(&node->replica->records, NODE_RECORD_CONVERTED, bytes_of(&BODY, 1));
     conversion->unsaved = false;
+}
+
+bool conversion_is_due(const struct node *node) {
+    return node->replica->conversion.is_due;
 }

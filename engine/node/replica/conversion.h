@@ -10,7 +10,7 @@
  * to rewrite.
  *
  *     conversion_load(node, saved);
- *     if (node->replica->conversion.is_due) ...    // recount all partitions
+ *     if (conversion_is_due(node)) ...    // recount all partitions
  *     conversion_settle(node);                     // when woken
  */
 #ifndef DUNLIN_NODE_CONVERSION_H
@@ -39,5 +39,6 @@ uint32_t conversion_left(const struct node *node);
 /* Logs the progress, and stores the end. */
 bool conversion_is_pending(const struct node *node);
 void conversion_settle(struct node *node);
+bool conversion_is_due(const struct node *node);
 
 #endif

@@ -2,7 +2,7 @@
 
 #include "engine/base/mark.h"
 #include "engine/data/entry_key.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 _Static_assert((int)DATABASES_MAX == (int)STORE_SUBTOTALS, "each database has a subtotal");
 

@@ -2,7 +2,7 @@
 
 #include "engine/data/entry_key.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 /* Larger objects gain nothing by a common write. */
 enum { OBJECT_BYTES_MAX = 4096 };

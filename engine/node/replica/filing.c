@@ -2,7 +2,7 @@
 
 #include "engine/node/core/core.h"
 #include "engine/node/replica/records.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 enum { SAVE_EVERY_SECONDS = 1 };
 

@@ -2,7 +2,7 @@
  * docs/internals/expiry.md has the argument. */
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 /* Any length is safe. With one that grows with the uptime, a long life begins few shares, and those
  * of a short life end soon after it. */

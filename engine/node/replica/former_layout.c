@@ -6,7 +6,7 @@
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/records.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 static struct bytes data_name(void) {
     return bytes_of_text("the data in this directory");
@@ -217,4 +217,8 @@ void former_layout_deinit(struct former_layout *former) {
     layout_deinit(&former->layout);
     ring_deinit(&former->ring);
     buffer_deinit(&former->bytes);
+}
+
+bool former_layout_is_counted(const struct node *node) {
+    return node->replica->former.is_counted;
 }

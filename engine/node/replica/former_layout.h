@@ -46,5 +46,6 @@ void former_layout_changed(struct node *node);
 /* For replica_save_records(). */
 void former_layout_stage(struct node *node);
 void former_layout_deinit(struct former_layout *former);
+bool former_layout_is_counted(const struct node *node);
 
 #endif

@@ -1,7 +1,7 @@
 #include "engine/node/replica/hints.h"
 
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 void hints_init(struct node *node) {
     node->replica->hints.members =

@@ -3,7 +3,7 @@
 #include "engine/base/mark.h"
 #include "engine/base/min_max.h"
 #include "engine/data/entry_key.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 /* A lookup costs as much as a walk over several keys. */
 enum { ENTRIES_IN_STEP = 1024, KEYS_FOR_EACH_ENTRY = 8 };

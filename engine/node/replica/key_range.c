@@ -4,7 +4,7 @@
 #include "engine/data/object/generation.h"
 #include "engine/data/object/revision.h"
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 #include "engine/store/store_summary.h"
 
 /* Tombstones cost time, and add nothing to the list. */
@@ -62,7 +62,7 @@ uint8_t key_range_classes_in_sync(const struct node *node, uint16_t partition) {
         const struct keyspace *keyspace = &node->keyspaces[i];
         struct placement place = placement_in(node, keyspace, partition);
         if (place.self_is_reader && !node->members[node->self].only_coordinates &&
-            trust_answers_reads(&node->replica->trust, partition, keyspace->key_class))
+            replica_may(node, DUTY_READ, partition, keyspace))
             classes |= 1u << keyspace->key_class;
     }
     return (uint8_t)classes;

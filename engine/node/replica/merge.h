@@ -9,7 +9,7 @@
 #ifndef DUNLIN_NODE_MERGE_H
 #define DUNLIN_NODE_MERGE_H
 
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 /* The waiter is woken when it needs a block. */
 MUST_USE enum attempt merge_write(struct node *node, const struct replica_write *write,

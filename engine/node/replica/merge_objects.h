@@ -6,7 +6,7 @@
 #ifndef DUNLIN_NODE_MERGE_OBJECTS_H
 #define DUNLIN_NODE_MERGE_OBJECTS_H
 
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 /* What a merge found and made. */
 struct merge {

@@ -7,7 +7,7 @@
 #include "engine/data/merkle.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 enum { SUMS = KEY_CLASSES * MERKLE_LEAVES, CORRECTIONS = 2 * SUMS };
 
@@ -20,10 +20,6 @@ void recount_deinit(struct recount *recount) {
     memory_release(recount->sums);
     live_scan_deinit(&recount->scan);
     *recount = (struct recount){0};
-}
-
-static bool get_bit(const uint8_t *bits, uint32_t at) {
-    return (bits[at / 8] >> at % 8 & 1) != 0;
 }
 
 static void stop_recount(struct node *node) {
@@ -43,7 +39,7 @@ void recount_want(struct node *node, uint32_t partition) {
     if (recount->phase != RECOUNT_IDLE && recount->partition == partition)
         stop_recount(node);
     scrub_note_recount(&node->replica->scrub, partition);
-    if (get_bit(recount->wanted, partition))
+    if (recount_is_wanted(recount, partition))
         return;
     recount->wanted[partition / 8] =
         (uint8_t)(recount->wanted[partition / 8] | 1u << partition % 8);
@@ -51,7 +47,7 @@ void recount_want(struct node *node, uint32_t partition) {
 }
 
 bool recount_is_due(const struct node *node, uint16_t partition) {
-    return get_bit(node->replica->recount.wanted, partition);
+    return recount_is_wanted(&node->replica->recount, partition);
 }
 
 bool recount_guards_watermark(const struct node *node, uint16_t partition) {
@@ -76,7 +72,7 @@ static enum live_scan_depth choose_depth(const struct node *node) {
 static void begin_recount(struct node *node) {
     struct recount *recount = &node->replica->recount;
     uint32_t partition = 0;
-    while (!get_bit(recount->wanted, partition))
+    while (!recount_is_wanted(recount, partition))
         partition++;
     if (recount->sums == NULL)
         recount->sums = memory_allocate_zeroed(SUMS, sizeof *recount->sums);
@@ -93,7 +89,7 @@ static void begin_recount(struct node *node) {
 }
 
 static bool trusts_map(const struct node *node) {
-    return node->identity.is_valid && !map_doubt_bars_drops(node);
+    return replica_may(node, DUTY_DROP, 0, NULL);
 }
 
 bool recount_ask_to_remove(struct node *node) {
@@ -339,5 +335,5 @@ void recount_check(const struct node *node) {
     for (uint32_t i = 0; i <= node->config.partition_count / 8; i++)
         left += bits_count(recount->wanted[i]);
     CHECK(left == recount->left);
-    CHECK(recount->phase == RECOUNT_IDLE || get_bit(recount->wanted, recount->partition));
+    CHECK(recount->phase == RECOUNT_IDLE || recount_is_wanted(recount, recount->partition));
 }

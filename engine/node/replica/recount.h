@@ -43,6 +43,10 @@ struct recount {
     bool leftovers_wait; /* They are looked at again once the node is confirmed. */
 };
 
+static inline bool recount_is_wanted(const struct recount *recount, uint32_t partition) {
+    return (recount->wanted[partition / 8] >> partition % 8 & 1) != 0;
+}
+
 void recount_init(struct node *node);
 void recount_deinit(struct recount *recount);
 void recount_want(struct node *node, uint32_t partition);

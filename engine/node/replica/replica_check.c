@@ -1,5 +1,5 @@
 /* What must hold between two steps. */
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 static void check_jobs(const struct replica *replica) {
     uint32_t in_use = 0;

@@ -3,7 +3,7 @@
 #include "engine/base/text.h"
 #include "engine/data/entry_key.h"
 #include "engine/node/core/narration.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 #include "engine/store/store_prefetch.h"
 #include "engine/store/store_rows.h"
 #include "engine/store/store_summary.h"
@@ -126,7 +126,7 @@ void replica_prefetch(struct node *node, uint8_t database, const struct bytes *n
 
 bool replica_has_all(const struct node *node, const struct placement *place) {
     return !only_copy_is_here(node, place) &&
-           trust_answers_reads(&node->replica->trust, place->partition, place->keyspace->key_class);
+           replica_may(node, DUTY_READ, place->partition, place->keyspace);
 }
 
 bool replica_decode(struct bytes stored, struct object *object) {

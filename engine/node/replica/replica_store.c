@@ -2,7 +2,7 @@
 #include "engine/base/mark.h"
 #include "engine/data/entry_key.h"
 #include "engine/node/core/narration.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 static bool has_object(const struct store_batch *batch) {
     for (uint32_t i = 0; i < batch->count; i++) {
@@ -145,4 +145,13 @@ enum store_status replica_get_to_collect(struct node *node, const struct placeme
     if (status == STORE_CORRUPT && value->size > 0 && only_copy_is_here(node, place))
         return status;
     return replica_take_older(status, *value);
+}
+
+void replica_stage_record(struct node *node, enum node_record_kind kind, struct bytes body) {
+    records_stage(&node->replica->records, kind, body);
+    records_want_sync(&node->replica->records);
+}
+
+bool replica_record_is_durable(const struct node *node, enum node_record_kind kind) {
+    return records_is_durable(&node->replica->records, kind, store_durable(node->store));
 }

@@ -1,7 +1,7 @@
 #include "engine/base/memory.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 enum { QUEUE_CAPACITY_MIN = 64 };
 
@@ -324,4 +324,21 @@ void replica_queues_deinit(struct replica *replica) {
     for (uint32_t i = 0; i < replica->unsent.count; i++)
         memory_release(replica->unsent.items[i].items);
     LIST_DEINIT(&replica->unsent);
+}
+
+bool replica_owes_durable_answers(const struct node *node) {
+    return node->replica->durable.count > 0;
+}
+
+bool replica_is_idle(const struct node *node) {
+    const struct replica *replica = node->replica;
+    return replica->jobs_in_use == 0 && replica->written.count == 0 && replica->durable.count == 0;
+}
+
+void replica_answer_soon(struct node *node) {
+    deadlines_set(&node->deadlines, &node->replica->answers_timer, node->now);
+}
+
+size_t replica_count_for_room(const struct node *node, enum room room) {
+    return node->replica->busy[room].count;
 }

@@ -2,7 +2,7 @@
 
 #include "engine/data/merkle.h"
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 uint16_t partition_of_tree(uint32_t tree) {
     return (uint16_t)(tree & ((1u << TREE_PARTITION_BITS) - 1));

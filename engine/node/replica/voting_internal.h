@@ -2,7 +2,7 @@
 #ifndef DUNLIN_NODE_VOTING_INTERNAL_H
 #define DUNLIN_NODE_VOTING_INTERNAL_H
 
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 static inline struct acceptor *acceptor_at(const struct node *node) {
     return &node->replica->voting.acceptor;

@@ -129,8 +129,7 @@ void address_book_stage(struct node *node) {
             put_addresses(&body, entry->replaced);
         }
     }
-    records_stage(&node->replica->records, NODE_RECORD_ADDRESSES, buffer_bytes(&body));
-    records_want_sync(&node->replica->records);
+    replica_stage_record(node, NODE_RECORD_ADDRESSES, buffer_bytes(&body));
     buffer_deinit(&body);
     book->is_unsaved = false;
 }

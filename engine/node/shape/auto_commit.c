@@ -91,7 +91,7 @@ static enum plan_obstacle own_health(struct node *node) {
         return PLAN_CANNOT_STORE;
     if (store.damages > 0)
         return PLAN_DAMAGED;
-    if (node->replica->trust.out_of_sync > 0)
+    if (replica_trust(node)->out_of_sync > 0)
         return PLAN_OUT_OF_SYNC;
     return find_unreached(node) != MEMBER_NONE ? PLAN_CUT_OFF : PLAN_NONE;
 }

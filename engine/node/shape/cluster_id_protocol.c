@@ -38,8 +38,7 @@ void cluster_id_stage(struct node *node) {
         return;
     struct buffer body = {0};
     cluster_id_record_encode(&record, &body);
-    records_stage(&node->replica->records, NODE_RECORD_CLUSTER, buffer_bytes(&body));
-    records_want_sync(&node->replica->records);
+    replica_stage_record(node, NODE_RECORD_CLUSTER, buffer_bytes(&body));
     buffer_deinit(&body);
     protocol->written = record;
     protocol->is_lost = false;
@@ -135,7 +134,6 @@ void cluster_id_settle(struct node *node) {
         agree(node);
     cluster_id_stage(node);
     if (!cluster_id_equal(&protocol->written.id, &node->cluster_id_durable) &&
-        records_is_durable(&node->replica->records, NODE_RECORD_CLUSTER,
-                           store_durable(node->store)))
+        replica_record_is_durable(node, NODE_RECORD_CLUSTER))
         announce(node, &protocol->written.id);
 }

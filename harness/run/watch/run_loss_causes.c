@@ -63,7 +63,7 @@ static void note_lacking(struct run *run) {
 
 /* Holes that the node reports as lost do not count, but they clear `is_whole`. */
 static bool has_compared(const struct node *node, bool *is_whole) {
-    if (trust_count_to_sync(&node->replica->trust) > 0 || !node->identity.is_valid)
+    if (trust_count_to_sync(replica_trust(node)) > 0 || !node->identity.is_valid)
         return false;
     for (uint32_t i = 0; i < node->config.partition_count; i++) {
         struct keyspace_losses found = loss_of_member(node, node->self, (uint16_t)i);

@@ -91,7 +91,7 @@ static void note_hit(struct run *run, uint32_t host, const struct mark_hit *hit,
 
 /* A broken log excuses no wait for a replica that is down. */
 static bool may_still_compare(const struct run *run, const struct node *node) {
-    const struct trust *trust = &node->replica->trust;
+    const struct trust *trust = replica_trust(node);
     for (uint32_t i = 0; i < trust->own.count; i++) {
         uint16_t partition = trust->own.items[i];
         uint32_t awaited = trust_must_sync(trust, partition) ? trust_awaited(trust, partition) : 0;
@@ -129,17 +129,15 @@ void run_watch_uptime(struct run *run, const struct watched_step *step) {
         return;
     node_set_add(&run->history->nodes_opened, host);
     note_state(&record->whole_since,
-               trust_count_to_sync(&node->replica->trust) + node->replica->loss.holes.count == 0,
-               now);
-    bool has_hole =
-        node->replica->loss.holes.count > 0 && truth_data_lost_at(run->history, host) != 0;
+               trust_count_to_sync(replica_trust(node)) + replica_holes(node)->count == 0, now);
+    bool has_hole = replica_holes(node)->count > 0 && truth_data_lost_at(run->history, host) != 0;
     bool doubts_log =
-        node->replica->loss.doubts_log && may_still_compare(run, node) &&
+        replica_loss(node)->doubts_log && may_still_compare(run, node) &&
         (run->history->power_lost_at[host] != 0 || truth_data_lost_at(run->history, host) != 0);
     note_state(&record->unholed_since, !has_hole && !doubts_log, now);
     if (has_hole && injector_awaits_volume(run->injector))
         record->doubted_at = now;
-    uint64_t changes = 2 * node->replica->loss.holes.changes + doubts_log;
+    uint64_t changes = 2 * replica_holes(node)->changes + doubts_log;
     if (changes != record->hole_changes) {
         record->hole_changes = changes;
         record->holes_changed_at = now;

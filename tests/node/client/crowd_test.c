@@ -8,7 +8,7 @@
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 #include "tests/node/support/whole/little_memory.h"
 #include "tests/node/support/whole/small_cluster.h"
 

@@ -1,7 +1,7 @@
 /* DBSIZE takes the replicas' counts, and reads keys only where those do not tell. */
 #include "tests/node/support/whole/small_cluster.h"
 
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -4,7 +4,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/repair/tree_payload.h"
 #include "engine/node/repair/tree_reply.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 #include "tests/node/support/whole/repair_cluster.h"
 #include "tests/node/support/whole/small_cluster.h"
 

@@ -2,7 +2,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/node_members.h"
 #include "engine/node/repair/handoff.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 #include "tests/node/support/whole/repair_cluster.h"
 #include "tests/node/support/whole/small_cluster.h"
 

@@ -1,6 +1,6 @@
 /* The horizon: when it passes a delete, and what holds it back. */
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 #include "tests/node/support/whole/repair_cluster.h"
 #include "tests/node/support/whole/small_cluster.h"
 

@@ -1,7 +1,7 @@
 /* Work follows what has changed or moves, and not what a node holds. The keys here all fall into a
  * few Merkle leaves, which are then as large as those of a node with a billion keys. */
 #include "engine/node/repair/repair.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 #include "tests/node/support/whole/small_cluster.h"
 
 #include <setjmp.h>

@@ -1,7 +1,7 @@
 /* What a node answers to the entries that a peer's exchange pushes. The peer fetches again only
  * what the answer leaves in doubt. */
 #include "engine/data/object/object.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 #include "tests/node/support/whole/puppet.h"
 
 #include <setjmp.h>

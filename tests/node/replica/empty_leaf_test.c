@@ -1,5 +1,5 @@
 /* Objects of a peer go into a leaf without a merge only where a merge would do nothing else. */
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 #include "tests/node/support/whole/small_cluster.h"
 
 #include <setjmp.h>

@@ -1,7 +1,7 @@
 /* Merges into entries that the store then overwrites in place. */
 #include "engine/data/object/body.h"
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 #include "tests/node/support/whole/small_cluster.h"
 
 #include <setjmp.h>

@@ -1,6 +1,6 @@
 /* What a start believes of the life before it. Of three nodes, the last is dead all the while. */
 #include "engine/base/hash.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 #include "tests/node/support/whole/small_cluster.h"
 
 #include <setjmp.h>

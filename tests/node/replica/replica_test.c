@@ -3,7 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/base/prng.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 #include "tests/node/support/whole/puppet.h"
 
 #include <setjmp.h>

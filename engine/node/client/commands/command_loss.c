@@ -33,7 +33,7 @@ void command_loss(struct session *session, const struct call *call, struct buffe
         healing_accept_losses(session->node);
         resp_put_status(out, "OK");
     } else if (call->count == 2 && reads) {
-        const struct set_aside *aside = &session->node->replica->set_aside;
+        const struct set_aside *aside = replica_set_aside(session->node);
         resp_put_array(out, 2);
         resp_put_integer(out, (int64_t)aside->first);
         resp_put_integer(out, (int64_t)aside->next);

@@ -18,7 +18,7 @@ uint64_t node_partition_root(const struct node *node, uint16_t partition) {
 }
 
 bool node_holds_partition(const struct node *node, uint16_t partition) {
-    return trust_is_in_sync(&node->replica->trust, partition);
+    return trust_is_in_sync(replica_trust(node), partition);
 }
 
 bool node_owns(const struct node *node, struct bytes key) {
@@ -31,20 +31,20 @@ bool node_copy(const struct node *node, uint16_t partition, uint32_t key_class,
     uint32_t tree = key_class << TREE_PARTITION_BITS | partition;
     if (node->classes[key_class].before == 0 || !tree_has_owner(node, tree, node->self))
         return false;
-    *copy = (struct node_copy){.is_held = trust_is_in_sync(&node->replica->trust, partition),
+    *copy = (struct node_copy){.is_held = trust_is_in_sync(replica_trust(node), partition),
                                .is_counted = !recount_is_due(node, partition),
                                .digest = merkle_root(tree_leaves(node, tree))};
     return true;
 }
 
 struct node_neighbour node_neighbour(struct node *node, uint32_t member) {
-    const struct hints_of_member *hints = &node->replica->hints.members[member];
+    const struct hints_of_member *hints = &replica_hints(node)->members[member];
     return (struct node_neighbour){
         .is_slow = slow_members_has(node, member),
         .is_reached = is_self(node, member) || peer_is_usable(node, member),
         .hints = hints->count,
         .hint_bytes = hints->bytes,
-        .may_have_more = trust_may_have_more(&node->replica->trust, member),
+        .may_have_more = trust_may_have_more(replica_trust(node), member),
     };
 }
 
@@ -63,8 +63,8 @@ static void count_voters(const struct node *node, struct node_figures *figures) 
 void node_figures(const struct node *node, struct node_figures *figures) {
     *figures = node->figures;
     figures->scripts_stopped = node->runner == NULL ? 0 : node->runner->scripts_stopped;
-    figures->hints_pending = node->replica->hints.count;
-    figures->hint_bytes = node->replica->hints.bytes;
+    figures->hints_pending = replica_hints(node)->count;
+    figures->hint_bytes = replica_hints(node)->bytes;
     figures->requests_under_way = node->coordinator->requests.under_way;
     figures->operation_bytes = budget_operations(&node->budget);
     figures->clients = node->peers->links.client_count;
@@ -76,27 +76,27 @@ void node_figures(const struct node *node, struct node_figures *figures) {
     figures->checkpoint_at = node->admin->checkpoint.completed_at;
     figures->checkpoint_is_made = node->admin->checkpoint.number != 0;
     figures->checkpoint_failed = node->admin->checkpoint.failed;
-    figures->partitions_not_held = node->replica->trust.out_of_sync;
-    figures->partitions_to_compare = node->replica->trust.to_compare;
-    figures->partitions_recounted = node->replica->recount.done;
+    figures->partitions_not_held = replica_trust(node)->out_of_sync;
+    figures->partitions_to_compare = replica_trust(node)->to_compare;
+    figures->partitions_recounted = replica_recount(node)->done;
     figures->partitions_to_convert = conversion_left(node);
-    figures->objects_unreadable = node->replica->unreadable;
+    figures->objects_unreadable = replica_unreadable_objects(node);
     figures->damages_beyond_healing = healing_count_beyond(node);
     figures->partitions_with_losses =
-        node->replica->loss.holes.reported + map_doubt_needs_operator(node);
-    figures->partitions_with_holes = node->replica->loss.holes.count;
+        replica_holes(node)->reported + map_doubt_needs_operator(node);
+    figures->partitions_with_holes = replica_holes(node)->count;
     figures->blocks_unreadable = store_unreadable_count(node->store);
     figures->blocks_bad = node->repair->losses.bad_blocks;
-    figures->values_set_aside = node->replica->set_aside.next - node->replica->set_aside.first;
-    figures->values_not_set_aside = node->replica->set_aside.dropped;
-    figures->partitions_to_scrub = node->replica->scrub.left;
+    figures->values_set_aside = replica_set_aside(node)->next - replica_set_aside(node)->first;
+    figures->values_not_set_aside = replica_set_aside(node)->dropped;
+    figures->partitions_to_scrub = replica_scrub(node)->left;
     struct session_backlog backlog = session_progress_backlog(node);
     figures->trees_to_repair = backlog.trees;
     figures->leaves_to_repair = backlog.leaves;
     figures->is_outvoted = settings_match_refusal(node) != NULL;
     figures->settings_problem = settings_match_problem(node);
-    figures->tombstones = node->replica->reaper.graves;
-    figures->tombstones_removed = node->replica->reaper.removed;
+    figures->tombstones = gc_reaper(node)->graves;
+    figures->tombstones_removed = gc_reaper(node)->removed;
     figures->floor_is_valid = node->identity.is_valid;
     figures->horizon_milliseconds = partition_horizon_least(node).value >> TIMESTAMP_LOGICAL_BITS;
 }

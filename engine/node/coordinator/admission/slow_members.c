@@ -130,7 +130,7 @@ static void take_complaint(struct node *node) {
 
 void slow_members_note_ailment(struct node *node, enum health ailment) {
     slowness_of(node, node->self)->ailment = ailment;
-    if (node->replica->trust.partner_count == 0)
+    if (replica_trust(node)->partner_count == 0)
         member_health_hear(node, node->self, ailment);
     else if (ailment != HEALTH_NONE)
         take_complaint(node);

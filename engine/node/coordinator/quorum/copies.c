@@ -178,6 +178,6 @@ void copies_describe_node(struct copies *copies, uint32_t place, const struct no
     copies->members[place].lacks_floor = !node->identity.is_valid;
     for (uint32_t i = 0; i < copies->ring.partition_count; i++)
         *copies_lack(copies, i, place) =
-            trust_is_in_sync(&node->replica->trust, (uint16_t)i) ? 0 : COPY_NOT_HELD;
+            trust_is_in_sync(replica_trust(node), (uint16_t)i) ? 0 : COPY_NOT_HELD;
     copies_describe_holes(copies, place, node, node->self);
 }

@@ -159,7 +159,7 @@ bool node_is_ready(struct node *node, struct buffer *why_not) {
     text_append(why_not, " of ");
     text_append_u64(why_not, members_count(node));
     text_append(why_not, " members");
-    if (!node->identity.is_valid || node->replica->trust.out_of_sync > 0)
+    if (!node->identity.is_valid || replica_trust(node)->out_of_sync > 0)
         text_append(why_not, ", and is not in sync yet");
     return false;
 }
@@ -167,13 +167,13 @@ bool node_is_ready(struct node *node, struct buffer *why_not) {
 /* A replica does not vote in a hole, which closes some syncs after the last key has arrived. A
  * reported hole is left out, because waiting does not close it. */
 static bool awaits_closing_of_hole(const struct node *node, uint16_t partition) {
-    const struct holes *holes = &node->replica->loss.holes;
+    const struct holes *holes = replica_holes(node);
     return (holes_in(holes, partition) & ~holes->of[partition].reported) != 0;
 }
 
 /* A next replica that is being filled counts for no read yet, so nobody would miss it. */
 static bool is_missed(const struct node *node, uint16_t partition) {
-    const struct trust *trust = &node->replica->trust;
+    const struct trust *trust = replica_trust(node);
     const struct replica_set *replicas = trust_replicas(trust, partition);
     return (trust_is_out_of_sync(trust, partition) || awaits_closing_of_hole(node, partition)) &&
            ((replicas->self & replicas->current) != 0 || node->moving.phase == MOVING_JOINT);

@@ -64,15 +64,15 @@ uint32_t route_fallbacks(struct node *node, const struct quorum *quorum, struct 
 }
 
 bool route_reads_here(const struct node *node, const struct quorum *quorum) {
-    return quorum->self_is_reader && trust_answers_reads(&node->replica->trust, quorum->partition,
-                                                         quorum->keyspace->key_class);
+    return quorum->self_is_reader &&
+           replica_may(node, DUTY_READ, quorum->partition, quorum->keyspace);
 }
 
 /* The gate may have closed since the request passed it, or the key may have other replicas. */
 bool route_may_mint(const struct node *node, const struct quorum *quorum) {
     uint32_t key_class = quorum->keyspace->key_class;
     return gate_refusal(node, quorum->keyspace, quorum->partition) == NULL &&
-           (trust_answers_reads(&node->replica->trust, quorum->partition, key_class) ||
+           (replica_may(node, DUTY_READ, quorum->partition, quorum->keyspace) ||
             write_floor_covers_partition(node, quorum->partition, key_class));
 }
 
@@ -125,7 +125,7 @@ const char *route_write_obstacle(struct node *node, const struct quorum *quorum,
 /* A new cluster of which one node never came up would otherwise not say what it waits for. */
 const char *route_why_unavailable(const struct node *node, uint16_t partition,
                                   const char *otherwise) {
-    return trust_is_out_of_sync(&node->replica->trust, partition)
+    return trust_is_out_of_sync(replica_trust(node), partition)
                ? "this node has yet to compare what it holds with all other replicas of the key"
                : otherwise;
 }

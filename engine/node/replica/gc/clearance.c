@@ -3,7 +3,7 @@
 #include "engine/base/mark.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 /* The first map follows from the settings, so every node has it. */
 enum { FIRST_MAP = 1 };

@@ -7,7 +7,7 @@
 #include "engine/data/stored_formats.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 void expiry_deinit(struct expiry *expiry) {
     index_walk_deinit(&expiry->walk);

@@ -5,7 +5,7 @@
 #include "engine/data/entry_key.h"
 #include "engine/data/object/object_shed.h"
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 static void leave(struct expiry *expiry, uint64_t due) {
     expiry->first_left = due < expiry->first_left ? due : expiry->first_left;

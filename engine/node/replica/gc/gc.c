@@ -1,6 +1,6 @@
 #include "engine/node/replica/gc/gc.h"
 
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 void gc_init(struct node *node) {
     horizon_init(node);
@@ -46,4 +46,14 @@ void gc_index(struct node *node, const struct placement *place, struct bytes key
 
 bool gc_has_dead_keys(const struct node *node) {
     return node->replica->reaper.graves > 0 || expiry_lag_milliseconds(node) > 0;
+}
+
+void gc_wake_walks(struct node *node, uint64_t number) {
+    index_walk_wake(node, &node->replica->expiry.walk, number);
+    index_walk_wake(node, &node->replica->hint_shedding.walk, number);
+    index_walk_wake(node, &node->replica->reaper.walk, number);
+}
+
+const struct reaper *gc_reaper(const struct node *node) {
+    return &node->replica->reaper;
 }

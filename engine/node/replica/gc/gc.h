@@ -117,5 +117,8 @@ void horizon_prepare_fold(struct node *node, const struct object *object);
  * That is needed where a key is written all the time, or the watermark stands still. `beside` is
  * the object to be merged with, or null. */
 void horizon_make_room(const struct node *node, struct object *object, const struct object *beside);
+const struct reaper *gc_reaper(const struct node *node);
+/* A block has arrived for one of the walks over an index. */
+void gc_wake_walks(struct node *node, uint64_t number);
 
 #endif

@@ -3,7 +3,7 @@
 #include "engine/node/replica/gc/hint_census.h"
 
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 void hint_census_deinit(struct hint_census *census) {
     buffer_deinit(&census->unsynced);

@@ -3,7 +3,7 @@
 #include "engine/base/mark.h"
 #include "engine/data/object/object_shed.h"
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 enum { SWEEP_AT_ONE_IN = 4 };
 

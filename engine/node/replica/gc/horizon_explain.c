@@ -1,7 +1,7 @@
 #include "engine/base/text.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 /* --- for operators ---------------------------------------------------------------------------- */
 

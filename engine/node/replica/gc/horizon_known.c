@@ -5,7 +5,7 @@
 #include "engine/base/mark.h"
 #include "engine/base/memory.h"
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 static struct timestamp *cell(const struct node *node, uint32_t keyspace, uint32_t partition) {
     return &node->replica->horizon.known[keyspace * node->config.partition_count + partition];

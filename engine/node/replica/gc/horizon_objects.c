@@ -2,7 +2,7 @@
 #include "engine/data/object/body.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 /* --- what is stored --------------------------------------------------------------------------- */
 

@@ -4,7 +4,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/readiness.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 /* --- telling ---------------------------------------------------------------------------------- */
 
@@ -121,9 +121,7 @@ static void know(struct node *node) {
     CHECK(store_durable(node->store) >= horizon->learned_sequence);
     horizon->learned = (struct timestamp){0};
     for (uint16_t partition = 0; partition < node->config.partition_count; partition++) {
-        if (trust_obstacle(&node->replica->trust, TRUST_WATERMARK, partition).reason == TRUST_OK &&
-            !recount_is_due(node, partition) &&
-            holes_in(&node->replica->loss.holes, partition) == 0)
+        if (replica_may(node, DUTY_WATERMARK, partition, NULL))
             horizon_know_partition(node, partition, learned);
     }
     horizon->known_least = horizon_least_known(node, learned);

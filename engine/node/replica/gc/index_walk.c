@@ -1,7 +1,7 @@
 #include "engine/node/replica/gc/index_walk.h"
 
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 /* A waiter has the index, the place of a visit and the number of the walk. */
 enum { WAITER_SPACE_AT = 48, WAITER_PLACE_AT = 40, PLACE_OF_SCAN = INDEX_VISITS_MAX };

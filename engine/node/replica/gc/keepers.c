@@ -2,7 +2,7 @@
 
 #include "engine/base/mark.h"
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 void keepers_deinit(struct keepers *keepers) {
     for (uint32_t i = 0; i < keepers->partition_count; i++)

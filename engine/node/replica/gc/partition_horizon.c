@@ -4,7 +4,7 @@
 #include "engine/base/memory.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 /* --- what replicas tell each other ------------------------------------------------------------ */
 
@@ -122,16 +122,11 @@ static enum round_state state_of_round(const struct node *node, uint16_t partiti
     return begun == 0 ? ROUND_IS_VOID : waits ? ROUND_WAITS : ROUND_IS_COMPLETE;
 }
 
-static bool is_whole_here(const struct node *node, uint16_t partition) {
-    return trust_obstacle(&node->replica->trust, TRUST_WATERMARK, partition).reason == TRUST_OK &&
-           holes_in(&node->replica->loss.holes, partition) == 0 && !recount_is_due(node, partition);
-}
-
 static void advance_round(struct node *node, uint16_t partition, struct wall_time slowest) {
     struct partition_horizon *horizon = &node->replica->partition_horizon;
     struct partition_progress *progress = &horizon->partitions[partition];
     if (partition_horizon_obstacle(node, partition) != MEMBER_NONE ||
-        !is_whole_here(node, partition)) {
+        !replica_may(node, DUTY_WATERMARK, partition, NULL)) {
         progress->round_step = 0;
         return;
     }
@@ -154,7 +149,7 @@ void partition_horizon_settle(struct node *node) {
         uint16_t partition = node->replica->trust.own.items[i];
         struct partition_progress *progress = &horizon->partitions[partition];
         if (progress->unsynced.at.value != 0 && partition_horizon_is_current(node) &&
-            is_whole_here(node, partition)) {
+            replica_may(node, DUTY_WATERMARK, partition, NULL)) {
             CHECK(!timestamp_is_later(progress->unsynced.at, node->replica->horizon.promised));
             progress->known = progress->unsynced;
             horizon_know_partition(node, partition, progress->known.at);

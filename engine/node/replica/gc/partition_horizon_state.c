@@ -1,6 +1,6 @@
 /* What the watermarks of single partitions are, and for whom they wait. */
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 /* Every node's floor follows a promise. So a few nodes that are cut off make none: their clocks may
  * be years ahead. */

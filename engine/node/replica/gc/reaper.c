@@ -4,7 +4,7 @@
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 void reaper_deinit(struct reaper *reaper) {
     index_walk_deinit(&reaper->walk);

@@ -1,7 +1,7 @@
 #include "engine/node/replica/gc/removal_front.h"
 
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 enum { GOSSIP_ROUNDS = 8 };
 

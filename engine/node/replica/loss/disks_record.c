@@ -1,7 +1,7 @@
 /* The record "disks", in which a directory of cluster version 12 has its holes. It is read once,
  * and the next save replaces it. */
 #include "engine/base/hash.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 enum { HAS_LOST_A_DISK = 1, DOUBTS_LOG = 2 };
 

@@ -1,7 +1,7 @@
 #include "engine/node/replica/loss/hint_doubts.h"
 
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 static const struct timestamp OPEN = {UINT64_MAX};
 
@@ -68,4 +68,8 @@ struct timestamp hint_doubts_of_loss(const struct node *node) {
 
 struct timestamp hint_doubts_of_move(const struct node *node) {
     return map_has_changed(node) ? OPEN : node->replica->hint_doubts.move.until;
+}
+
+void hint_doubts_note_loss(struct node *node) {
+    hint_doubt_begin(&node->replica->hint_doubts.loss);
 }

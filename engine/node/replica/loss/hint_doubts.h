@@ -12,7 +12,7 @@
  * watermark's timer after the event, and again after each member that is met for the first time
  * since: by then gossip has brought that member's clock.
  *
- *     hint_doubt_begin(&doubts->loss);
+ *     hint_doubts_note_loss(node);
  *     hint_doubts_on_timer(node);
  *     struct timestamp until = hint_doubts_of_loss(node);
  */
@@ -40,6 +40,7 @@ static inline void hint_doubt_begin(struct hint_doubt *doubt) {
     *doubt = (struct hint_doubt){.until = {UINT64_MAX}, .timers_left = 2};
 }
 
+void hint_doubts_note_loss(struct node *node);
 void hint_doubts_on_timer(struct node *node);
 /* At a start that has lost nothing: `until` is what hint_doubts_of_loss() said before it. */
 void hint_doubts_resume(struct node *node, struct timestamp until);

@@ -2,7 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 enum { LOOK_EVERY_SECONDS = 10 };
 enum { SYNCS_ALWAYS = 1, MAY_HAVE_LOST_WRITES = 2 };  /* flags of the life */

@@ -3,7 +3,7 @@
 #include "engine/base/bits.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 _Static_assert((int)NODE_KEYSPACES_MAX <= (int)HOLES_KEYSPACES_MAX, "a bit for each keyspace");
 
@@ -149,6 +149,10 @@ void loss_review(struct node *node) {
     }
 }
 
+void loss_open_hole(struct node *node, uint16_t partition, uint32_t keyspaces) {
+    holes_open(&node->replica->loss.holes, partition, HOLE_WHOLE, keyspaces);
+}
+
 bool loss_accept(struct node *node) {
     uint32_t before = node->replica->loss.holes.reported;
     if (before > 0)
@@ -194,31 +198,6 @@ void loss_note_session(struct node *node, uint32_t member, struct statement *tol
 }
 
 /* --- what waits for holes --------------------------------------------------------------------- */
-
-/* Nobody waits until a leaving node is refilled. But it must not take a loss along unreported, nor
- * an only copy that a returning volume has brought. */
-static bool blocks_move(const struct node *node, uint16_t partition, bool only_reported) {
-    const struct holes *holes = &node->replica->loss.holes;
-    if (only_reported)
-        return holes->of[partition].reported != 0;
-    if (member_parting(node, node->self) == MEMBER_STAYS)
-        return holes_in(holes, partition) != 0;
-    return holes->of[partition].hopeless != 0 ||
-           (trust_is_out_of_sync(&node->replica->trust, partition) &&
-            only_copy_is_handed_over(node, partition));
-}
-
-bool loss_blocks_move(const struct node *node, bool only_reported) {
-    const struct trust *trust = &node->replica->trust;
-    if (!node_moves(node) || node->replica->loss.holes.count + trust->out_of_sync == 0)
-        return false;
-    for (uint32_t i = 0; i < trust->own.count; i++) {
-        if (trust_replicas(trust, trust->own.items[i])->moves &&
-            blocks_move(node, trust->own.items[i], only_reported))
-            return true;
-    }
-    return false;
-}
 
 bool loss_may_need_member(const struct node *node, uint32_t member) {
     const struct trust *trust = &node->replica->trust;

@@ -9,7 +9,6 @@
  * While a hole is open, its partition does not move, and no GC watermark rises there. So a disk
  * that returns is merged, and not taken for deleted values. Requests that need no vote are served.
  *
- *     if (loss_bars_vote(node, &place, key)) ...
  *     if (loss_of_member(node, node->self, partition).lost != 0) ...
  */
 #ifndef DUNLIN_NODE_LOSS_H
@@ -69,11 +68,11 @@ bool loss_accept(struct node *node);
 /* Not while the cluster's version is unknown: the node has then met no member that knows the
  * cluster's past. */
 bool loss_can_close_holes(const struct node *node);
+/* The node may lack writes of these keyspaces in the partition. */
+void loss_open_hole(struct node *node, uint16_t partition, uint32_t keyspaces);
 /* A session of these trees is complete. */
 void loss_note_session(struct node *node, uint32_t member, struct statement *told,
                        const uint32_t *trees, uint32_t count);
-/* Whether a move would hand over a partition that has a hole: a reported one, or any. */
-bool loss_blocks_move(const struct node *node, bool only_reported);
 /* Whether this node has a hole in a partition that it shares with the member. */
 bool loss_may_need_member(const struct node *node, uint32_t member);
 /* Whether replicas within reach could close a new hole in these leaves. */
@@ -129,9 +128,11 @@ bool loss_covers_key(const struct node *node, const struct placement *place, str
 bool loss_has_hole(const struct node *node, const struct placement *place, uint32_t member);
 /* Whether most replicas of the key have a hole there, so that no ballot succeeds. */
 bool loss_stops_key(const struct node *node, const struct placement *place);
-/* A replica that has lost its ceiling must hear those of all other replicas. */
-bool loss_knows_promises(const struct node *node, const struct placement *place);
-bool loss_bars_vote(const struct node *node, const struct placement *place, struct bytes key);
+/* These three are for duty.h. */
+bool loss_may_be_outdated(const struct node *node, uint16_t partition,
+                          const struct keyspace *keyspace);
+bool loss_doubts_log_in(const struct node *node, uint16_t partition);
+bool loss_is_quarantined(const struct node *node, const struct placement *place, struct bytes key);
 /* The log ends in a broken record. */
 void loss_doubt_log(struct node *node);
 /* Ends that doubt, if the node has compared with all replicas that are up. */

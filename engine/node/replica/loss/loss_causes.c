@@ -1,7 +1,7 @@
 #include "engine/node/replica/loss/loss_causes.h"
 
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 enum { VOTES = 1, PROMISES = 2, WATERMARK = 4 };
 /* The notes about a directory say which keyspaces it concerns, so their reader opens the holes. */
@@ -33,7 +33,7 @@ void replica_note_loss(struct node *node, enum replica_loss cause, int32_t parti
     const struct consequences *row = &CONSEQUENCES[cause];
     bool is_of_all = partition == TRUST_ALL_PARTITIONS, loses_known = (row->voids & WATERMARK) != 0;
     if ((row->voids & VOTES) != 0) {
-        hint_doubt_begin(&node->replica->hint_doubts.loss);
+        hint_doubts_note_loss(node);
         voting_data_lost(node, (row->voids & PROMISES) != 0);
     }
     if (node->phase == NODE_RECOVERING && (row->voids & PROMISES) != 0) {

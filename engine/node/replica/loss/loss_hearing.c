@@ -3,7 +3,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 static void miss_other_directory(struct node *node) {
     MARK(node, EARLIER_DISK_HEARD_OF);

@@ -2,7 +2,7 @@
 #include "engine/base/hash.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 #include "engine/store/store_receipts.h"
 
 /* A directory's first id is that of its secret, which is durable before the node meets anybody. */

@@ -3,7 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 #include "engine/store/store_unreadable.h"
 
 /* The result borrows from `room`. */

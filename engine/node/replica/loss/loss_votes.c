@@ -4,7 +4,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 static uint32_t keyspace_index(const struct node *node, const struct placement *place) {
     uint32_t index = (uint32_t)(place->keyspace - node->keyspaces);
@@ -36,7 +36,7 @@ void loss_doubt_log(struct node *node) {
 
 /* A torn record is the normal result of a power cut, so the node waits for no replica that is down.
  * It knows which are up by the time that it takes clients. */
-static bool doubts_log_in(const struct node *node, uint16_t partition) {
+bool loss_doubts_log_in(const struct node *node, uint16_t partition) {
     const struct trust *trust = &node->replica->trust;
     if (!node->replica->loss.doubts_log || !trust_must_sync(trust, partition))
         return false;
@@ -57,19 +57,11 @@ void loss_review_log(struct node *node) {
     if (!loss->doubts_log)
         return;
     for (uint32_t i = 0; i < trust->own.count; i++) {
-        if (doubts_log_in(node, trust->own.items[i]))
+        if (loss_doubts_log_in(node, trust->own.items[i]))
             return;
     }
     loss->doubts_log = false;
     loss->holes.is_unsaved = true;
-}
-
-bool loss_knows_promises(const struct node *node, const struct placement *place) {
-    for (uint32_t i = 0; !node->replica->voting.acceptor.promises.is_whole && i < place->n; i++) {
-        if (write_floor_is_awaited(node, place->list[i]))
-            return false;
-    }
-    return true;
 }
 
 /* The keyspaces in which the node has no vote, although it need not have a hole. */
@@ -79,8 +71,8 @@ static uint32_t abstains_in(const struct node *node, uint16_t partition) {
         if (!node->keyspaces[i].config.linearizable)
             continue;
         struct placement place = placement_in(node, &node->keyspaces[i], partition);
-        if (place.self_is_owner &&
-            (doubts_log_in(node, partition) || !loss_knows_promises(node, &place)))
+        if (place.self_is_owner && (loss_doubts_log_in(node, partition) ||
+                                    !replica_may(node, DUTY_PROMISE, partition, place.keyspace)))
             keyspaces |= 1U << i;
     }
     return keyspaces;
@@ -90,8 +82,7 @@ static uint32_t abstains_in(const struct node *node, uint16_t partition) {
 
 /* A repair may have put an older value in the place of the lost one, so the store's answer for the
  * key does not tell. */
-static bool is_quarantined(const struct node *node, const struct placement *place,
-                           struct bytes key) {
+bool loss_is_quarantined(const struct node *node, const struct placement *place, struct bytes key) {
     struct buffer name = {0};
     struct store_damage damage = {0};
     bool is = false;
@@ -111,7 +102,8 @@ static bool lacks_key(const struct node *node, const struct placement *place, st
                       uint32_t keyspaces) {
     const struct hole *hole = &node->replica->loss.holes.of[place->partition];
     return keyspaces != 0 && (keyspaces >> keyspace_index(node, place) & 1) != 0 &&
-           (hole_is_whole(hole, keyspace_index(node, place)) || is_quarantined(node, place, key));
+           (hole_is_whole(hole, keyspace_index(node, place)) ||
+            loss_is_quarantined(node, place, key));
 }
 
 static uint32_t damaged_only_copies(const struct node *node, uint16_t partition) {
@@ -172,24 +164,21 @@ bool loss_stops_key(const struct node *node, const struct placement *place) {
 
 /* If another directory of this node has voted, every majority with this node has an intact replica
  * that knows of it. So a process hears such a majority before it votes. */
-static bool may_be_outdated(const struct node *node, const struct placement *place) {
+bool loss_may_be_outdated(const struct node *node, uint16_t partition,
+                          const struct keyspace *keyspace) {
     const struct loss_state *loss = &node->replica->loss;
     uint32_t heard = 0, intact = 0;
     if (loss->has_heard_all)
         return false;
-    for (uint32_t i = 0; i < place->n; i++) {
-        uint32_t member = place->list[i];
+    struct placement place = placement_in(node, keyspace, partition);
+    for (uint32_t i = 0; i < place.n; i++) {
+        uint32_t member = place.list[i];
         bool counts = is_self(node, member) || member_parting(node, member) == MEMBER_IS_LOST;
-        if ((place->was >> i & 1) == 0 || !(counts || node->peers->members[member]->has_told_floor))
+        if ((place.was >> i & 1) == 0 || !(counts || node->peers->members[member]->has_told_floor))
             continue;
         heard++;
         intact += is_self(node, member) || (loss->peers.items[member].latest.told.is_aware &&
-                                            !loss_has_hole(node, place, member));
+                                            !loss_has_hole(node, &place, member));
     }
-    return heard < place->before && intact < most_of(place->before);
-}
-
-bool loss_bars_vote(const struct node *node, const struct placement *place, struct bytes key) {
-    return lacks_key(node, place, key, holes_in(&node->replica->loss.holes, place->partition)) ||
-           doubts_log_in(node, place->partition) || may_be_outdated(node, place);
+    return heard < place.before && intact < most_of(place.before);
 }

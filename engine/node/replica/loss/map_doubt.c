@@ -2,7 +2,7 @@
 
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 void map_doubt_set(struct node *node, bool doubts) {
     struct holes *holes = &node->replica->loss.holes;
@@ -28,11 +28,7 @@ void map_doubt_review(struct node *node) {
     map_doubt_set(node, doubts && !is_settled);
 }
 
-bool map_doubt_bars_drops(const struct node *node) {
-    return node->replica->loss.holes.doubts_map;
-}
-
 bool map_doubt_needs_operator(const struct node *node) {
-    return map_doubt_bars_drops(node) && node->replica->recount.leftovers_wait &&
+    return node->replica->loss.holes.doubts_map && node->replica->recount.leftovers_wait &&
            write_floor_has_heard_all(node);
 }

@@ -20,7 +20,6 @@ struct node;
 void map_doubt_set(struct node *node, bool doubts);
 /* After each floor and each map. */
 void map_doubt_review(struct node *node);
-bool map_doubt_bars_drops(const struct node *node);
 /* Keys wait to be dropped, and no member is left that could end the doubt. */
 bool map_doubt_needs_operator(const struct node *node);
 

@@ -2,7 +2,7 @@
 
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 bool only_copy_is_here(const struct node *node, const struct placement *place) {
     return place->n == 1 ||
@@ -62,4 +62,12 @@ bool partition_is_damaged(const struct node *node, uint32_t partition) {
             return true;
     }
     return false;
+}
+
+uint64_t only_copy_last_given_up(const struct node *node) {
+    return node->replica->accepted_last;
+}
+
+bool only_copy_has_refused(const struct node *node) {
+    return node->replica->has_refused_lost_key;
 }

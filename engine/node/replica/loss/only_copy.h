@@ -28,7 +28,11 @@ bool only_copy_blocks_move(const struct node *node);
 /* The operator accepts the loss. Repairs are taken from then on, because the quarantine ends only
  * after anti-entropy has fetched the range's other keys. */
 void only_copy_give_up(struct node *node, uint64_t last_damage);
-/* Whether that covers all the damage that the store knows of. */
+/* That damage; 0: none. */
+uint64_t only_copy_last_given_up(const struct node *node);
+/* Whether the node has refused a hint or a repair of such a key. */
+bool only_copy_has_refused(const struct node *node);
+/* Whether the operator's word covers all the damage that the store knows of. */
 bool only_copy_is_given_up(const struct node *node);
 
 /* Whether some entry that begins with the prefix may be lost; the same of a partition's keys. */

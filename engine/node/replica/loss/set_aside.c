@@ -7,7 +7,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 #include "engine/redis/glob.h"
 
 enum { NAME_SIZE = 10, RETRY_MILLISECONDS = 10, LOOK_MILLISECONDS_MAX = 60000 };

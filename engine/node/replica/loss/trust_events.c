@@ -5,7 +5,7 @@
 #include "engine/base/mark.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 enum { HELD_VERSION = 2, HELD_VERSION_OF_0_1 = 1 };
 

@@ -1,6 +1,6 @@
 #include "engine/node/replica/scrub/live_scan.h"
 
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 static void assign(struct buffer *to, struct bytes bytes) {
     buffer_clear(to);

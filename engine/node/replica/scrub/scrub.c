@@ -3,7 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/base/mark.h"
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 enum { VERIFIED_SECONDS = 5 };
 

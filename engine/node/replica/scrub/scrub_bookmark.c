@@ -3,7 +3,7 @@
 #include "engine/base/hash.h"
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 static const uint8_t NAME[] = {ENTRY_META, 's', 'c', 'r', 'u', 'b'};
 

@@ -3,7 +3,7 @@
 #include "engine/base/mark.h"
 #include "engine/base/min_max.h"
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 #include "engine/node/replica/scrub/scrub_bookmark.h"
 
 enum {

@@ -3,7 +3,7 @@
 #include "engine/base/memory.h"
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 void tree_check_begin(struct tree_check *check, uint16_t partition, uint16_t leaf,
                       uint64_t waiter) {

@@ -2,7 +2,7 @@
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
 #include "engine/node/repair/repair.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 #include "tests/node/support/whole/repair_cluster.h"
 
 #include <setjmp.h>

@@ -2,7 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/data/entry_key.h"
-#include "engine/node/replica/replica.h"
+#include "engine/node/replica/replica_state.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,0 +1,98 @@
+#include "engine/node/replica/duty.h"
+
+#include "engine/node/peers/peers.h"
+#include "engine/node/replica/replica_state.h"
+
+static enum replica_obstacle to_read(const struct node *node, uint16_t partition,
+                                     const struct keyspace *keyspace) {
+    return trust_answers_reads(&node->replica->trust, partition, keyspace->key_class)
+               ? OBSTACLE_NONE
+               : OBSTACLE_OUT_OF_SYNC;
+}
+
+/* A replica that has lost its ceiling must hear those of all other replicas. */
+static enum replica_obstacle to_promise(const struct node *node, uint16_t partition,
+                                        const struct keyspace *keyspace) {
+    if (node->replica->voting.acceptor.promises.is_whole)
+        return OBSTACLE_NONE;
+    struct placement place = placement_in(node, keyspace, partition);
+    for (uint32_t i = 0; i < place.n; i++) {
+        if (write_floor_is_awaited(node, place.list[i]))
+            return OBSTACLE_UNKNOWN_PROMISES;
+    }
+    return OBSTACLE_NONE;
+}
+
+/* The damaged range comes last, because it spares the keys outside it. */
+static enum replica_obstacle to_vote(const struct node *node, uint16_t partition,
+                                     const struct keyspace *keyspace) {
+    const struct holes *holes = &node->replica->loss.holes;
+    uint32_t index = (uint32_t)(keyspace - node->keyspaces);
+    enum replica_obstacle obstacle = to_read(node, partition, keyspace);
+    if (obstacle == OBSTACLE_NONE)
+        obstacle = to_promise(node, partition, keyspace);
+    if (obstacle != OBSTACLE_NONE)
+        return obstacle;
+    if (loss_doubts_log_in(node, partition))
+        return OBSTACLE_END_OF_LOG;
+    if (loss_may_be_outdated(node, partition, keyspace))
+        return OBSTACLE_UNHEARD_REPLICAS;
+    if ((holes_in(holes, partition) >> index & 1) == 0)
+        return OBSTACLE_NONE;
+    return hole_is_whole(&holes->of[partition], index) ? OBSTACLE_HOLE : OBSTACLE_DAMAGED_RANGE;
+}
+
+static enum replica_obstacle to_raise_watermark(const struct node *node, uint16_t partition) {
+    if (trust_obstacle(&node->replica->trust, TRUST_WATERMARK, partition).reason != TRUST_OK)
+        return OBSTACLE_OUT_OF_SYNC;
+    if (holes_in(&node->replica->loss.holes, partition) != 0)
+        return OBSTACLE_HOLE;
+    return recount_is_wanted(&node->replica->recount, partition) ? OBSTACLE_WRONG_TREE
+                                                                 : OBSTACLE_NONE;
+}
+
+/* Nobody waits until a leaving node is refilled. But it must not take a loss along unreported, nor
+ * an only copy that a returning volume has brought. */
+static enum replica_obstacle to_hand_on(const struct node *node, uint16_t partition) {
+    const struct holes *holes = &node->replica->loss.holes;
+    if (holes->of[partition].reported != 0)
+        return OBSTACLE_REPORTED_LOSS;
+    if (member_parting(node, node->self) == MEMBER_STAYS)
+        return holes_in(holes, partition) != 0 ? OBSTACLE_HOLE : OBSTACLE_NONE;
+    if (holes->of[partition].hopeless != 0)
+        return OBSTACLE_HOLE;
+    return trust_is_out_of_sync(&node->replica->trust, partition) &&
+                   only_copy_is_handed_over(node, partition)
+               ? OBSTACLE_OUT_OF_SYNC
+               : OBSTACLE_NONE;
+}
+
+static enum replica_obstacle to_drop(const struct node *node) {
+    return node->identity.is_valid && !node->replica->loss.holes.doubts_map ? OBSTACLE_NONE
+                                                                            : OBSTACLE_DOUBTED_MAP;
+}
+
+enum replica_obstacle replica_obstacle(const struct node *node, enum replica_duty duty,
+                                       uint16_t partition, const struct keyspace *keyspace) {
+    switch (duty) {
+    case DUTY_READ:
+        return to_read(node, partition, keyspace);
+    case DUTY_PROMISE:
+        return to_promise(node, partition, keyspace);
+    case DUTY_VOTE:
+        return to_vote(node, partition, keyspace);
+    case DUTY_WATERMARK:
+        return to_raise_watermark(node, partition);
+    case DUTY_HAND_ON:
+        return to_hand_on(node, partition);
+    case DUTY_DROP:
+        return to_drop(node);
+    }
+    CHECK_UNREACHABLE("each duty has its rule");
+}
+
+bool replica_may_vote(const struct node *node, const struct placement *place, struct bytes key) {
+    enum replica_obstacle obstacle = to_vote(node, place->partition, place->keyspace);
+    return obstacle == OBSTACLE_NONE ||
+           (obstacle == OBSTACLE_DAMAGED_RANGE && !loss_is_quarantined(node, place, key));
+}
