@@ -129,6 +129,11 @@ foreach(name host_memory_test store_memory_test blocking_memory_test blocking_gr
     endif()
 endforeach()
 
+# The test of direct reads puts itself in the place of the disk.
+if(TARGET uncached_read_test)
+    target_link_options(uncached_read_test PRIVATE -Wl,--wrap=open,--wrap=pread)
+endif()
+
 # The test that weighs the memory which a step frees puts itself in the place of free().
 if(TARGET step_bounds_test)
     target_link_options(step_bounds_test PRIVATE -Wl,--wrap=free)

@@ -152,6 +152,8 @@ static void read_next(struct store *store, struct effects *effects) {
     unreadable->wait.complete = on_block;
     effects_read(effects, tickets_draw(&store->tickets, &unreadable->wait), table_file_id(file),
                  block->handle.offset, block->handle.size);
+    /* A cache may still have a block that a scrub could not read. */
+    effects->items[effects->count - 1].is_uncached = true;
 }
 
 struct instant unreadable_deadline(const struct store *store) {
