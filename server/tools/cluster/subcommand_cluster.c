@@ -40,7 +40,7 @@ static const char HEALTH_HELP[] =
     "\n"
     "Prints only the verdict of `dunlin cluster status`, for scripts. With --wait, it exits with\n"
     "0 as soon as another node may fail, even if the cluster is degraded. It does not while a\n"
-    "clock stands alone.\n"
+    "clock stands alone, or while the cluster map cannot change.\n"
     "\n" OPTIONS_HERE EXIT_CODES "\n"
     "examples:\n"
     "  dunlin cluster health --wait 5m    # after a restart, before you stop the next node\n";
@@ -103,8 +103,13 @@ static int show_status(struct seeds *seeds, bool json, bool all) {
 
 /* What waiting does not change. */
 static bool is_hopeless(const struct cluster_view *view) {
-    return view->state == CLUSTER_UNREACHABLE &&
-           (error_has_code(view->problem, "NOAUTH") || error_has_code(view->problem, "WRONGPASS"));
+    if (view->state == CLUSTER_UNREACHABLE)
+        return error_has_code(view->problem, "NOAUTH") ||
+               error_has_code(view->problem, "WRONGPASS");
+    bool are_all_up = true;
+    for (uint32_t i = 0; i < view->node_count; i++)
+        are_all_up &= view->nodes[i].state == STATE_UP;
+    return view->map_is_stuck && are_all_up;
 }
 
 static void ask_health(struct seeds *seeds, bool is_by_host, struct cluster_view *view) {

@@ -165,6 +165,21 @@ class LossesTest(ClusterTest):
             self.dunlin("cluster", "health", "--wait", "60s", *self.at)
             self.assertEqual(self.total("map_outlived"), 0)
 
+    def test_health_does_not_wait_for_a_map_that_cannot_change(self):
+        self.begin(3, QUICK_GC)
+        self.dunlin("cluster", "keyspace", "x", "prefix=x:", "--now", "--wait", *self.at)
+        self.nodes.stop("n2", "n3")
+        for name in "n2", "n3":
+            shutil.rmtree(self.nodes.data(name))
+            self.nodes.launch(name, "--join", self.nodes.address)
+        self.await_health()
+        wait_until(lambda: self.total("partitions_with_losses") == 2 * 16, "both report all")
+        self.dunlin("cluster", "accept-loss", "--yes", *self.at)
+        self.assertIn("The map cannot change",
+                      self.dunlin("cluster", "health", "--wait", *self.at, code=3))
+        self.dunlin("cluster", "give-up", "--force", *self.at)
+        self.dunlin("cluster", "health", "--wait", "60s", *self.at)
+
     def mount_after_the_acceptance(self):
         self.start_without_two_volumes()
         self.assertIn("is accepted", self.dunlin("cluster", "accept-loss", "--yes", *self.at))

@@ -515,7 +515,8 @@ bool cluster_may_lose_a_node(const struct cluster_view *view) {
         if (view->nodes[i].has_lone_clock)
             return false;
     }
-    return view->state == CLUSTER_HEALTHY || view->state == CLUSTER_DEGRADED;
+    return !view->map_is_stuck &&
+           (view->state == CLUSTER_HEALTHY || view->state == CLUSTER_DEGRADED);
 }
 
 /* --- names ------------------------------------------------------------------------------------ */

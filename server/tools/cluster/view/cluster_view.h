@@ -105,7 +105,8 @@ static inline struct relation *cluster_view_told(const struct cluster_view *view
 /* Whether the node waits for lost data to return, or for `dunlin cluster accept-loss`. */
 bool node_view_has_lost(const struct node_view *node);
 /* Without harm that the settings would let it survive: healthy or degraded. A node whose clock
- * stands alone could not take over the clients. */
+ * stands alone could not take over the clients, and without a map that can change no node could be
+ * replaced. */
 bool cluster_may_lose_a_node(const struct cluster_view *view);
 /* It is up, has all its copies, and nothing is to be repaired. */
 bool node_view_is_well(const struct node_view *node);
