@@ -209,7 +209,8 @@ void ledger_review(struct ledger *ledger, uint32_t number, uint64_t now) {
 
 /* A replica that has gone on without a lost write cannot tell it from a deleted one. So the write
  * is safe again only when every replica holds it, or if they had to wait for it. Nobody asks
- * replicas that are being given up, whatever disks they have by now. */
+ * replicas that are being given up, whatever disks they have by now. A write that has come since
+ * the loss hides the lost one, and does not bring it back. */
 static bool is_back(const struct ledger *ledger, const struct change *change) {
     const struct version *version = change->version;
     if (!version->is_excused || version->deletes || change->steps != NULL)
@@ -219,7 +220,7 @@ static bool is_back(const struct ledger *ledger, const struct change *change) {
     if (node_set_includes(ledger->history->truth.destroyed, all))
         return false;
     if (truth_loss_to_report(ledger->history, change->write) != 0)
-        return true;
+        return change->destroyed_at == 0;
     for (uint32_t node = 0; node_set_next(all, &node); node++) {
         const struct copy *copy = ledger_copy(ledger, version->key, node, AS_DATA);
         if (copy_sibling(copy, version) == NULL || copy->is_doubtful)
