@@ -355,11 +355,15 @@ void truth_note_start(struct history *history, uint32_t node, uint64_t now) {
     disk->started_at = now;
 }
 
+/* A start may give up a log that still showed the map when the node was started. */
 void truth_note_saved_map(struct history *history, uint32_t node, uint64_t version, uint64_t now) {
     struct disk *disk = disk_of(history, node);
-    if (disk->is_harmed && version < disk->saved_map && disk->saved_map > disk->lost_map)
-        disk->lost_map = disk->saved_map;
+    bool goes_back = disk->is_harmed && version < disk->saved_map;
+    if (goes_back)
+        disk->lost_map = larger_of(disk->lost_map, disk->saved_map);
     disk->saved_map = version;
+    if (goes_back && lacks_map(disk))
+        *LIST_ADD(&disk->faulty) = (struct faulty_start){now, version, UINT64_MAX, false};
     if (lacks_map(disk))
         return;
     disk->lost_map = 0;
