@@ -74,7 +74,7 @@ static bool has_compared(const struct node *node, bool *is_whole) {
     return true;
 }
 
-/* A loss of power takes a refill that is not synced. */
+/* A loss of power takes a refill or an acceptance that is not synced. */
 static bool may_lose_refill(const struct node *node) {
     return !loss_is_durable(node);
 }
@@ -139,7 +139,9 @@ void run_watch_losses(struct run *run) {
     for (uint32_t node = 0; node_set_next(look.members, &node); node++) {
         if (!has_compared(run->nodes[node].node, &is_whole))
             have_all_compared = false;
-        else if (!may_lose_refill(run->nodes[node].node))
+        else if (may_lose_refill(run->nodes[node].node))
+            is_whole = false;
+        else
             truth_note_compared(run->history, node, world_now(run->world).nanoseconds);
     }
     if (!have_all_compared)
