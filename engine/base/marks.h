@@ -373,6 +373,8 @@
     X(EARLIER_DISK_HEARD_OF, "a member remembers another disk of this node")                       \
     X(LOSS_REPORTED, "too few intact replicas are left to make up for lost data")                  \
     X(LOSS_ACCEPTED, "the operator accepts a loss of data")                                        \
+    X(HOLE_ACCEPTED, "that closes the holes of a partition")                                       \
+    X(ACCEPTANCE_OUTDATED, "an acceptance meets a loss that the operator has not seen")            \
     X(BALLOT_IN_HOLE, "a replica refuses a vote on a key that may be lost")                        \
     X(LOG_SHORTER_THAN_RECEIPT, "a log has lost its end, as its receipt shows")                    \
     X(LOG_END_DOUBTED, "a replica compares before it votes, because its log ends broken")          \

@@ -76,3 +76,24 @@ bool leaf_ranges_share(struct bytes set, struct bytes other, struct leaf_range r
     }
     return false;
 }
+
+/* The ranges of a set have no order, and may touch. */
+static bool covers(struct bytes set, struct leaf_range range) {
+    for (struct reader reader = reader_of(set);
+         !leaf_range_is_empty(range) && reader.left >= RANGE_BYTES;) {
+        struct leaf_range part = leaf_range_common(take_range(&reader), range);
+        if (leaf_range_is_empty(part) || part.first != range.first)
+            continue;
+        range.first = part.last + 1;
+        reader = reader_of(set);
+    }
+    return leaf_range_is_empty(range);
+}
+
+bool leaf_ranges_cover(struct bytes set, struct bytes other, struct leaf_range range) {
+    for (struct reader reader = reader_of(other); reader.left >= RANGE_BYTES;) {
+        if (!covers(set, leaf_range_common(take_range(&reader), range)))
+            return false;
+    }
+    return true;
+}

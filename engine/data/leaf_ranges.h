@@ -36,5 +36,7 @@ bool leaf_ranges_meet(struct bytes set, struct leaf_range range);
 void leaf_ranges_add_within(struct buffer *set, struct bytes other, struct leaf_range range);
 /* Whether both sets have some leaf of the range. */
 bool leaf_ranges_share(struct bytes set, struct bytes other, struct leaf_range range);
+/* Whether `set` has all leaves of the range that `other` has. */
+bool leaf_ranges_cover(struct bytes set, struct bytes other, struct leaf_range range);
 
 #endif

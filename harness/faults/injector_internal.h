@@ -76,6 +76,7 @@ struct injector {
         bool awaits_volume;           /* Its disk is absent, and will return. */
         bool gives_up;                /* injector_lost_keys.c; and since when it has waited: */
         struct instant waits_since;
+        struct buffer seen_losses; /* the node's description, until the acceptance is sent */
     } * nodes;
     struct instant secret_added_at; /* by any node, last */
     char secret_texts[SECRETS_MAX][SECRET_TEXT_SIZE];

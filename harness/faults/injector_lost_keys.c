@@ -1,7 +1,8 @@
 /* docs/runbook.md, "Data is corrupt": what the operator does when a node waits for a decision.
  *
- * For `dunlin cluster accept-loss` this calls what the command calls. `dunlin store repair` gives
- * up what a stopped node cannot read; here the store of the starting node does that. */
+ * For `dunlin cluster accept-loss` this calls what the command calls: it looks at one moment, and
+ * accepts at a later one, whatever has happened to the node since. `dunlin store repair` gives up
+ * what a stopped node cannot read; here the store of the starting node does that. */
 #include "harness/faults/injector_internal.h"
 
 #include "engine/node/repair/repair.h"
@@ -9,7 +10,8 @@
 #include "engine/store/store_unreadable.h"
 #include "harness/judge/truth/truth_reports.h"
 
-enum { PATIENCE_SECONDS = 3 };
+/* Both count from when the node began to wait. */
+enum { LOOK_SECONDS = 2, ACCEPT_SECONDS = 3 };
 
 bool injector_awaits_volume(const struct injector *injector) {
     bool awaits = false;
@@ -41,6 +43,26 @@ static void watch_start(struct injector *injector, uint32_t index, struct node *
     store_set_patience(node->store, repairs ? STORE_GIVES_UP_WHEN_BAD : STORE_GIVES_UP_WHEN_TOLD);
 }
 
+/* As the command does, the operator repeats the acceptance until a new loss calls for a new look. */
+static void accept(struct injector *injector, uint32_t index, struct node *node) {
+    struct instant now = world_now(injector->world);
+    struct buffer *seen = &injector->nodes[index].seen_losses;
+    replica_samples_forget(injector->samples, index, now);
+    truth_note_acceptance(injector->history, index, now.nanoseconds);
+    injector->nodes[index].gives_up = true;
+    if (losses_accept(node, buffer_bytes(seen), UINT32_MAX) == ACCEPT_COVERS_ALL)
+        return;
+    buffer_clear(seen);
+    injector->nodes[index].waits_since.nanoseconds =
+        now.nanoseconds - duration_of_seconds(LOOK_SECONDS - 1).nanoseconds;
+}
+
+static bool has_waited(const struct injector *injector, uint32_t index, uint32_t seconds) {
+    struct instant since = injector->nodes[index].waits_since;
+    return instant_reached(world_now(injector->world),
+                           instant_after(since, duration_of_seconds(seconds)));
+}
+
 static void watch_node(struct injector *injector, uint32_t index) {
     struct node *node = *injector->nodes[index].running;
     struct instant now = world_now(injector->world);
@@ -52,16 +74,17 @@ static void watch_node(struct injector *injector, uint32_t index) {
                       !injector->meant_down[index] && !injector->paused[index];
     if (!is_at_hand || !waits_for_operator(injector, node)) {
         *since = now;
+        if (is_at_hand && !losses_are_reported(node) && replica_holes(node)->count == 0)
+            buffer_clear(&injector->nodes[index].seen_losses);
         injector->nodes[index].gives_up &=
             !is_at_hand || store_next_damage(node->store, 0, &damage);
         return;
     }
-    if (!instant_reached(now, instant_after(*since, duration_of_seconds(PATIENCE_SECONDS))))
-        return;
-    replica_samples_forget(injector->samples, index, now);
-    truth_note_acceptance(injector->history, index, now.nanoseconds);
-    healing_accept_losses(node);
-    injector->nodes[index].gives_up = true;
+    struct buffer *seen = &injector->nodes[index].seen_losses;
+    if (seen->size > 0 && has_waited(injector, index, ACCEPT_SECONDS))
+        accept(injector, index, node);
+    else if (seen->size == 0 && has_waited(injector, index, LOOK_SECONDS))
+        acceptance_describe(node, seen);
 }
 
 void injector_give_up_lost_keys(struct injector *injector) {

@@ -44,8 +44,25 @@ static void a_set_that_is_cut_short_vouches_for_nothing(void **state) {
     buffer_deinit(&set);
 }
 
+static void a_set_covers_another_only_if_it_has_each_leaf_within_the_range(void **state) {
+    (void)state;
+    struct buffer set = {0}, other = {0};
+    leaf_ranges_add(&set, (struct leaf_range){20, 29});
+    leaf_ranges_add(&set, (struct leaf_range){40, 49});
+    leaf_ranges_add(&set, (struct leaf_range){10, 19});
+    leaf_ranges_add(&other, (struct leaf_range){12, 45});
+    struct bytes has = buffer_bytes(&set), needs = buffer_bytes(&other);
+    assert_true(leaf_ranges_cover(has, needs, (struct leaf_range){0, 29}));
+    assert_false(leaf_ranges_cover(has, needs, (struct leaf_range){0, 30}));
+    assert_false(leaf_ranges_cover(has, needs, (struct leaf_range){39, 99}));
+    assert_true(leaf_ranges_cover(has, needs, (struct leaf_range){40, 99}));
+    buffer_deinit(&set);
+    buffer_deinit(&other);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_set_covers_another_only_if_it_has_each_leaf_within_the_range),
         cmocka_unit_test(only_data_entries_lie_in_leaves),
         cmocka_unit_test(a_full_set_keeps_all_that_was_added),
         cmocka_unit_test(a_set_that_is_cut_short_vouches_for_nothing),

@@ -283,9 +283,7 @@ static void go_on_recounting(struct node *node) {
 
 /* --- healed ----------------------------------------------------------------------------------- */
 
-/* True when the others can have given back everything. They cannot give back keys with one
- * owner. */
-static bool can_be_healed(const struct node *node, const struct store_damage *damage) {
+bool healing_can_heal(const struct node *node, const struct store_damage *damage) {
     bool single = node->classes[KEYS_ALL].before == 1;
     return !single || !meets_space(damage, ENTRY_DATA) ||
            damage->id <= only_copy_last_given_up(node);
@@ -294,7 +292,7 @@ static bool can_be_healed(const struct node *node, const struct store_damage *da
 uint64_t healing_count_beyond(const struct node *node) {
     uint64_t count = 0;
     for (struct store_damage damage = {0}; store_next_damage(node->store, damage.id, &damage);)
-        count += !can_be_healed(node, &damage);
+        count += !healing_can_heal(node, &damage);
     return count;
 }
 
@@ -364,7 +362,7 @@ static bool look_for_healed(struct node *node) {
     struct store_damage damage = {0};
     bool waits = false, beyond_waits = false, durable = is_durable(node);
     while (store_next_damage(node->store, damage.id, &damage)) {
-        bool heals = can_be_healed(node, &damage);
+        bool heals = healing_can_heal(node, &damage);
         bool hides_members = may_hide_members(node, &damage);
         if (hides_members)
             await_members(node);
@@ -398,12 +396,6 @@ void healing_continue(struct node *node) {
         go_on_recounting(node);
     else if (look_for_healed(node) || has_bad_blocks)
         schedule(node, duration_of_milliseconds(LOOK_EVERY_MILLISECONDS));
-}
-
-void healing_accept_losses(struct node *node) {
-    if (healing_count_beyond(node) > 0)
-        only_copy_give_up(node, node->repair->healing.last_taken);
-    losses_accept(node);
 }
 
 void healing_wake(struct node *node) {

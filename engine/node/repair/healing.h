@@ -62,8 +62,8 @@ void healing_recount_all(struct node *node);
 void healing_resume_recount(struct node *node);
 /* Goes on with what is to be counted anew. */
 void healing_kick(struct node *node);
-/* `dunlin cluster accept-loss`: gives up all that the node reports as lost or unreadable. */
-void healing_accept_losses(struct node *node);
+/* Whether the others can give back all that is not given up. They lack keys with one owner. */
+bool healing_can_heal(const struct node *node, const struct store_damage *damage);
 /* How many damages concern keys that no other replica has. */
 uint64_t healing_count_beyond(const struct node *node);
 

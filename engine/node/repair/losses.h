@@ -5,7 +5,7 @@
  *     a hole that stays  is logged, and counted for `dunlin cluster status`
  *
  *     if (replica_loss(node)->has_news) losses_look(node);
- *     losses_accept(node);                              // dunlin cluster accept-loss
+ *     answer = losses_accept(node, description, keyspaces);     // dunlin cluster accept-loss
  */
 #ifndef DUNLIN_NODE_LOSSES_H
 #define DUNLIN_NODE_LOSSES_H
@@ -20,13 +20,19 @@ struct losses {
     /* Number of bad blocks that wait for other replicas, or for the operator. */
     uint32_t bad_blocks;
     bool is_logged;
-    bool is_accepted; /* The next look gives all up that is reported. */
+    /* The next look gives up what this describes, in these keyspaces (acceptance.h). */
+    struct buffer accepted;
+    uint32_t accepted_keyspaces;
 };
 
 /* After each disk operation, of which an unreadable block causes many. */
 void losses_on_disk(struct node *node);
 void losses_look(struct node *node);
-void losses_accept(struct node *node);
+
+enum accept_answer { ACCEPT_COVERS_ALL, ACCEPT_MEETS_NEW_LOSS, ACCEPT_IS_MALFORMED };
+
+/* A new loss stays reported, and does not keep the node from giving up the others. */
+enum accept_answer losses_accept(struct node *node, struct bytes description, uint32_t keyspaces);
 /* Whether a hole or a bad block waits for that. */
 bool losses_are_reported(const struct node *node);
 

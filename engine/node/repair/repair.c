@@ -38,6 +38,7 @@ void repair_deinit(struct node *node) {
     for (uint32_t i = 0; members_next(node, &i); i++)
         partner_destroy(node->repair->partners[i]);
     memory_release(node->repair->partners);
+    buffer_deinit(&node->repair->losses.accepted);
     orphan_hints_deinit(&node->repair->orphans);
     hint_transfer_deinit(&node->repair->transfer);
 }

@@ -12,6 +12,7 @@
 #ifndef DUNLIN_NODE_REPAIR_H
 #define DUNLIN_NODE_REPAIR_H
 
+#include "engine/node/repair/acceptance.h"
 #include "engine/node/repair/anti_entropy.h"
 #include "engine/node/repair/filling.h"
 #include "engine/node/repair/handoff.h"

@@ -192,10 +192,12 @@ uint32_t store_unreadable_count(const struct store *store) {
 struct store_unreadable store_unreadable_at(const struct store *store, uint32_t index) {
     CHECK(index < store_unreadable_count(store));
     const struct unreadable_block *block = &state_of(store)->blocks.items[index];
-    return (struct store_unreadable){
-        .range = {.from = buffer_bytes(&block->range.from), .to = buffer_bytes(&block->range.to)},
-        .has_keys = block->range.to.size > 0,
-        .is_bad = block->strikes == STRIKES_OF_BAD};
+    return (struct store_unreadable){.range = {.file.number = block->table,
+                                               .offset = block->handle.offset,
+                                               .from = buffer_bytes(&block->range.from),
+                                               .to = buffer_bytes(&block->range.to)},
+                                     .has_keys = block->range.to.size > 0,
+                                     .is_bad = block->strikes == STRIKES_OF_BAD};
 }
 
 void store_give_up_unreadable(struct store *store, uint32_t index, struct effects *effects) {

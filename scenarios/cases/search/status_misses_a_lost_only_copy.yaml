@@ -1,8 +1,8 @@
 # n2 loses the only copy of some keys while their keyspace gets a second replica. Reads of those
 # keys are refused, and `status` must say so at once.
 # proof: engine/node/repair/healing.c
-# - count += !can_be_healed(node, &damage);
-# + count += !can_be_healed(node, &damage) && damage.id <= node->repair->healing.beyond_last;
+# - count += !healing_can_heal(node, &damage);
+# + count += !healing_can_heal(node, &damage) && damage.id <= node->repair->healing.beyond_last;
 # proof: harness/judge/oracles/reachable_quorum.c
 # - uptime->fault_at != 0 &&
 # + false &&

@@ -22,7 +22,7 @@ static bool is_counted(const char *path, struct buffer *problem) {
     return counted;
 }
 
-bool store_give_up(const char *path, struct buffer *problem) {
+bool store_give_up(const char *path, uint64_t last_shown, struct buffer *problem) {
     if (!is_counted(path, problem))
         return false;
     struct store_config config = store_config_default();
@@ -33,10 +33,14 @@ bool store_give_up(const char *path, struct buffer *problem) {
         return false;
     struct store *engine = blocking_store_engine(store);
     struct store_damage damage = {0};
-    while (store_next_damage(engine, damage.id, &damage))
+    bool has_more = store_next_damage(engine, last_shown, &damage);
+    for (damage.id = 0; !has_more && store_next_damage(engine, damage.id, &damage);)
         store_heal(engine, damage.id);
-    bool done = blocking_store_settle(store) == STORE_OK && !store_next_damage(engine, 0, &damage);
+    bool is_settled = blocking_store_settle(store) == STORE_OK;
+    bool done = is_settled && !store_next_damage(engine, 0, &damage);
     if (!done)
-        buffer_append(problem, blocking_store_problem(store));
+        buffer_append(problem, is_settled ? bytes_of_text("new damage has appeared, and stays in "
+                                                          "quarantine: run this again to see it")
+                                          : blocking_store_problem(store));
     return blocking_store_close(store, problem) && done;
 }

@@ -173,8 +173,11 @@ static int look_at_quarantine(struct repair *repair, const struct store_options 
     const struct damage_list *known = &repair->found->state.damages;
     const char *path = repair->stopped->path;
     struct buffer problem = {0};
-    for (uint32_t i = 0; i < known->count; i++)
+    uint64_t last_shown = 0;
+    for (uint32_t i = 0; i < known->count; i++) {
         repair_report_lost(&repair->said, &known->items[i]);
+        last_shown = known->items[i].id > last_shown ? known->items[i].id : last_shown;
+    }
     if (known->count == 0 || !options->give_up) {
         repair_report_say(&repair->said,
                           known->count == 0
@@ -186,7 +189,7 @@ static int look_at_quarantine(struct repair *repair, const struct store_options 
     if (!is_confirmed(options))
         return isatty(STDIN_FILENO) ? EXIT_FAILED : EXIT_USAGE;
     stopped_store_close(repair->stopped);
-    bool done = store_give_up(path, &problem);
+    bool done = store_give_up(path, last_shown, &problem);
     if (!done)
         fprintf(stderr, "dunlin: %.*s\n", (int)problem.size, (const char *)problem.data);
     buffer_deinit(&problem);

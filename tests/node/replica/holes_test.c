@@ -48,14 +48,14 @@ static void try_quorum(uint32_t n, uint32_t w, uint32_t intact, const struct sta
     bool is_lost = may_lose_a_write(n, w, intact);
     assert_int_equal(holes_review(&holes, &view), !is_lost);
     if (!is_lost)
-        holes_accept(&holes, 0);
+        holes_accept(&holes, 0, ~0U);
     assert_int_equal(holes.count, 1);
     for (uint32_t place = 1; place < n; place++)
         holes_note_session(&holes, &view, place, view.peers[place]);
     assert_false(holes_review(&holes, &view));
     assert_int_equal(holes.count, is_lost);
     assert_int_equal(holes.reported, is_lost);
-    holes_accept(&holes, 0);
+    holes_accept(&holes, 0, ~0U);
     assert_int_equal(holes.count + holes.reported, 0);
     holes_check(&holes);
     holes_deinit(&holes);

@@ -3,9 +3,10 @@ import glob
 import json
 import os
 import shutil
+import subprocess
 import unittest
 
-from real_cluster import ClusterTest, ReplyError, ask, ask_all, wait_until
+from real_cluster import DUNLIN, ClusterTest, ReplyError, ask, ask_all, wait_until
 
 KEYSPACES = """keyspaces:
   - {name: default, prefix: '', n: 2, r: 1, w: 2, sloppy: false}
@@ -179,6 +180,61 @@ class LossesTest(ClusterTest):
                       self.dunlin("cluster", "health", "--wait", *self.at, code=3))
         self.dunlin("cluster", "give-up", "--force", *self.at)
         self.dunlin("cluster", "health", "--wait", "60s", *self.at)
+
+    def test_a_cache_is_accepted_while_locks_stay_stopped(self):
+        stopped = self.await_stopped_locks()
+        self.dunlin("cluster", "accept-loss", "other", "--yes", *self.at, code=2)
+        self.dunlin("cluster", "accept-loss", "default", "--yes", *self.at)
+        status = self.dunlin("cluster", "status", *self.at, code=4)
+        self.assertEqual(("Keyspace cas" in status, "Keyspace default" in status), (True, False))
+        self.assertEqual(self.values(stopped), {"error"})
+        self.dunlin("cluster", "accept-loss", "cas", "--yes", *self.at)
+        wait_until(lambda: self.values(stopped) == {None}, "lost locks are absent")
+
+    def wipe(self, *names):
+        self.nodes.stop(*names)
+        for name in names:
+            shutil.rmtree(self.nodes.data(name))
+        for name in names:
+            self.nodes.launch(name)
+
+    def test_a_description_covers_no_later_loss_in_the_same_partitions(self):
+        self.begin(3, QUICK_GC)
+        self.wipe("n2", "n3")
+        self.await_health()
+        wait_until(lambda: self.total("partitions_with_losses") == 2 * 16, "both report all")
+        ports = {name: self.nodes.ports[name][0] for name in ("n2", "n3")}
+        seen = {name: ask(port, "DLOSS", "DESCRIBE") for name, port in ports.items()}
+        for words in [], [seen["n2"][:10]]:
+            with self.assertRaisesRegex(ReplyError, "must name its losses"):
+                ask(ports["n2"], "DLOSS", "ACCEPT", *words)
+        self.assertEqual(ask(ports["n2"], "DLOSS", "ACCEPT", seen["n3"]), b"NEW")
+        self.wipe("n1")
+        self.await_health()
+        wait_until(lambda: self.total("partitions_with_losses") == 3 * 16, "all report all")
+        for name, port in ports.items():
+            self.assertEqual(ask(port, "DLOSS", "ACCEPT", seen[name]), b"NEW")
+        self.assertEqual(self.total("partitions_with_losses"), 3 * 16)
+
+    def test_a_loss_that_appears_while_the_command_waits_is_shown_and_not_accepted(self):
+        self.begin(3, """keyspaces:
+  - {name: default, prefix: '', n: 1, r: 1, w: 1}
+  - {name: cas, prefix: 'cas:', n: 3, linearizable: true}
+""" + QUICK_GC)
+        self.dunlin("cluster", "health", "--wait", "60s", *self.at)
+        self.nodes.stop("n2")
+        shutil.rmtree(self.nodes.data("n2"))
+        self.wipe("n3")
+        wait_until(lambda: "Keyspace default" in self.dunlin("cluster", "health", *self.at, code=4),
+                   "the first loss is reported")
+        with subprocess.Popen([DUNLIN, "cluster", "accept-loss", "--yes", *self.at],
+                              stdout=subprocess.PIPE, text=True) as command:
+            self.assertIn("Keyspace default", command.stdout.readline())
+            self.nodes.launch("n2")
+            shown, _, _ = command.stdout.read().partition("A new loss has appeared")
+        self.assertEqual((command.returncode, "Keyspace cas" in shown), (4, False))
+        self.await_health()
+        self.assertEqual(self.values(LOCKS), {"error"})
 
     def mount_after_the_acceptance(self):
         self.start_without_two_volumes()

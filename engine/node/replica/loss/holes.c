@@ -363,8 +363,8 @@ void holes_resume_report(struct holes *holes, uint16_t partition, uint32_t keysp
     update(holes, partition, next);
 }
 
-void holes_accept(struct holes *holes, uint16_t partition) {
+void holes_accept(struct holes *holes, uint16_t partition, uint32_t keyspaces) {
     struct hole next = holes->of[partition];
-    close_in(&next, next.reported);
+    close_in(&next, next.reported & keyspaces);
     update(holes, partition, next);
 }

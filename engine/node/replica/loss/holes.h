@@ -143,8 +143,8 @@ void holes_note_session(struct holes *holes, const struct partition_view *view, 
 bool holes_review(struct holes *holes, const struct partition_view *view);
 /* An earlier process has reported these holes. */
 void holes_resume_report(struct holes *holes, uint16_t partition, uint32_t keyspaces);
-/* The operator's word closes the holes that are reported. Review the partition afterwards. */
-void holes_accept(struct holes *holes, uint16_t partition);
+/* The operator's word closes the reported holes of these keyspaces. Review the partition then. */
+void holes_accept(struct holes *holes, uint16_t partition, uint32_t keyspaces);
 /* Whether the view's peers could close a new hole in its quarantined leaves. */
 bool holes_could_be_filled(const struct holes *holes, const struct partition_view *view);
 

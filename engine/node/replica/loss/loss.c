@@ -1,6 +1,7 @@
 #include "engine/node/replica/loss/loss.h"
 
 #include "engine/base/bits.h"
+#include "engine/base/mark.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica_state.h"
@@ -92,8 +93,16 @@ bool loss_can_close_holes(const struct node *node) {
     return node_cluster_version(node) != 0;
 }
 
+static void accept_in(struct node *node, uint16_t partition, uint32_t keyspaces) {
+    struct holes *holes = &node->replica->loss.holes;
+    uint32_t before = holes->of[partition].reported;
+    holes_accept(holes, partition, keyspaces);
+    uint32_t closed = before & ~holes->of[partition].reported;
+    MARK_IF(node, closed != 0, HOLE_ACCEPTED, .partition = partition, .number = closed);
+}
+
 /* A node concludes nothing about a partition before it has the map of each member that it heard. */
-static void review_partitions(struct node *node, bool accepts) {
+static void review_partitions(struct node *node, const uint32_t *accepted) {
     struct loss_state *loss = &node->replica->loss;
     struct trust *trust = &node->replica->trust;
     struct buffer quarantined = {0};
@@ -114,8 +123,8 @@ static void review_partitions(struct node *node, bool accepts) {
         view.is_compared = has_map && !trust_must_sync(trust, view.partition);
         view.has_newest_map = has_newest_map;
         view.has_second_opinion = heard >= 2 || has_newest_map;
-        if (accepts && view.is_compared)
-            holes_accept(&loss->holes, view.partition);
+        if (accepted != NULL && view.is_compared)
+            accept_in(node, view.partition, accepted[i]);
         if (holes_review(&loss->holes, &view) && loss_can_close_holes(node))
             trust_require_sync(trust, view.partition, TRUST_DATA_RETURNS);
     }
@@ -135,7 +144,7 @@ void loss_review(struct node *node) {
     struct loss_state *loss = &node->replica->loss;
     follow_keyspaces(node);
     if (loss->holes.open > 0)
-        review_partitions(node, false);
+        review_partitions(node, NULL);
     map_doubt_review(node);
     loss->has_news = loss->awaits_disk = false;
     loss->has_heard_all = loss->has_heard_all || write_floor_has_heard_all(node);
@@ -153,11 +162,12 @@ void loss_open_hole(struct node *node, uint16_t partition, uint32_t keyspaces) {
     holes_open(&node->replica->loss.holes, partition, HOLE_WHOLE, keyspaces);
 }
 
-bool loss_accept(struct node *node) {
-    uint32_t before = node->replica->loss.holes.reported;
-    if (before > 0)
-        review_partitions(node, true);
-    return node->replica->loss.holes.reported < before;
+bool loss_accept(struct node *node, const uint32_t *keyspaces) {
+    const struct holes *holes = &node->replica->loss.holes;
+    uint64_t before = holes->changes;
+    if (holes->reported > 0)
+        review_partitions(node, keyspaces);
+    return holes->changes != before;
 }
 
 void loss_note_map(struct node *node, uint64_t former) {
@@ -173,7 +183,7 @@ void loss_placement_changed(struct node *node) {
     holes_replicas_changed(&node->replica->loss.holes);
     if (node->replica->loss.holes.open == 0 && !node->replica->loss.holes.doubts_map)
         return;
-    review_partitions(node, false);
+    review_partitions(node, NULL);
     loss_note_news(node);
 }
 

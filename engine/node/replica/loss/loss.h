@@ -63,8 +63,8 @@ void loss_placement_changed(struct node *node);
 void loss_note_map(struct node *node, uint64_t former);
 /* Closes and reports holes, and asks for sessions where the others can fill them now. */
 void loss_review(struct node *node);
-/* The operator's word: closes the holes that are reported. False when there are none. */
-bool loss_accept(struct node *node);
+/* The operator's word: closes the reported holes in `keyspaces[partition]`. False without any. */
+bool loss_accept(struct node *node, const uint32_t *keyspaces);
 /* Not while the cluster's version is unknown: the node has then met no member that knows the
  * cluster's past. */
 bool loss_can_close_holes(const struct node *node);
@@ -122,6 +122,8 @@ void loss_read_disks(struct node *node, struct bytes saved);
 
 /* Of another member, the node knows only the `holes`. */
 struct keyspace_losses loss_of_member(const struct node *node, uint32_t member, uint16_t partition);
+/* The keyspaces of which damage may have taken only copies that nobody has given up. */
+uint32_t loss_damaged_only_copies(const struct node *node, uint16_t partition);
 /* Whether this node has a loss that may have taken the key. */
 bool loss_covers_key(const struct node *node, const struct placement *place, struct bytes key);
 /* Whether the member has a hole in this keyspace and partition, as far as the node knows. */

@@ -106,7 +106,7 @@ static bool lacks_key(const struct node *node, const struct placement *place, st
             loss_is_quarantined(node, place, key));
 }
 
-static uint32_t damaged_only_copies(const struct node *node, uint16_t partition) {
+uint32_t loss_damaged_only_copies(const struct node *node, uint16_t partition) {
     uint32_t keyspaces = 0;
     if (node->classes[KEYS_ALL].before > 1 || only_copy_is_given_up(node) ||
         !partition_is_damaged(node, partition))
@@ -127,7 +127,7 @@ struct keyspace_losses loss_of_member(const struct node *node, uint32_t member,
     if (is_self(node, member)) {
         found.holes = holes_in(&loss->holes, partition) | abstains_in(node, partition);
         found.hopeless = loss->holes.of[partition].hopeless;
-        found.lost = loss->holes.of[partition].reported | damaged_only_copies(node, partition);
+        found.lost = loss->holes.of[partition].reported | loss_damaged_only_copies(node, partition);
         return found;
     }
     const struct statement *told = &loss->peers.items[member].latest.told;

@@ -14,8 +14,10 @@
 #include "engine/node/peers/lone_clock.h"
 #include "engine/node/peers/member_health.h"
 #include "engine/node/peers/settings_drift.h"
+#include "engine/node/repair/acceptance.h"
 #include "engine/node/repair/filling.h"
 #include "engine/node/repair/healing.h"
+#include "engine/node/repair/losses.h"
 #include "engine/node/replica/gc/horizon_progress.h"
 #include "engine/node/replica/loss/loss.h"
 #include "engine/node/replica/loss/set_aside.h"
@@ -511,8 +513,13 @@ uint64_t node_map_version(const struct node *node) {
     return 0;
 }
 
-void healing_accept_losses(struct node *node) {
-    (void)node;
+void acceptance_describe(const struct node *node, struct buffer *to) {
+    (void)node, (void)to;
+}
+
+enum accept_answer losses_accept(struct node *node, struct bytes description, uint32_t keyspaces) {
+    (void)node, (void)description, (void)keyspaces;
+    return ACCEPT_COVERS_ALL;
 }
 
 enum store_status set_aside_get(struct node *node, uint64_t number, struct bytes *entry) {
