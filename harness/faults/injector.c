@@ -43,8 +43,10 @@ void injector_destroy(struct injector *injector) {
     LIST_DEINIT(&injector->blocks);
     LIST_DEINIT(&injector->holds);
     free(injector->effects);
-    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++)
-        buffer_deinit(&injector->nodes[i].seen_losses);
+    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
+        buffer_deinit(&injector->nodes[i].description);
+        seen_losses_deinit(&injector->nodes[i].seen);
+    }
     memory_release(injector->nodes);
     free(injector);
 }

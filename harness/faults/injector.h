@@ -72,6 +72,10 @@ void injector_note_outdated(struct injector *injector, uint32_t node);
 void injector_restart(struct injector *injector, uint32_t index);
 /* Whether the operator is giving up the keys that the node's disk has lost. */
 bool injector_node_gives_up(const struct injector *injector, uint32_t node);
+/* At a mark of an acceptance: fails the run if the operator has not seen that loss. */
+struct mark_hit;
+void injector_check_acceptance(struct injector *injector, uint32_t node,
+                               const struct mark_hit *hit);
 /* False while it has the disk of another node. */
 bool injector_has_own_disk(const struct injector *injector, uint32_t node);
 /* Tells the ground truth what condition the nodes are in now (uptime.h). */

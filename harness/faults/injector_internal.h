@@ -9,6 +9,7 @@
 #include "harness/faults/injector.h"
 #include "harness/faults/joiners.h"
 #include "harness/faults/mover.h"
+#include "harness/faults/seen_losses.h"
 #include "harness/faults/stalled_readers.h"
 #include "harness/judge/truth/truth_notes.h"
 
@@ -76,7 +77,8 @@ struct injector {
         bool awaits_volume;           /* Its disk is absent, and will return. */
         bool gives_up;                /* injector_lost_keys.c; and since when it has waited: */
         struct instant waits_since;
-        struct buffer seen_losses; /* the node's description, until the acceptance is sent */
+        struct buffer description; /* of its losses, which the operator's acceptance carries */
+        struct seen_losses seen;
     } * nodes;
     struct instant secret_added_at; /* by any node, last */
     char secret_texts[SECRETS_MAX][SECRET_TEXT_SIZE];

@@ -43,10 +43,15 @@ static void watch_start(struct injector *injector, uint32_t index, struct node *
     store_set_patience(node->store, repairs ? STORE_GIVES_UP_WHEN_BAD : STORE_GIVES_UP_WHEN_TOLD);
 }
 
-/* As the command does, the operator repeats the acceptance until a new loss calls for a new look. */
+static void look(struct injector *injector, uint32_t index, const struct node *node) {
+    acceptance_describe(node, &injector->nodes[index].description);
+    seen_losses_take(&injector->nodes[index].seen, node, injector->started_at[index]);
+}
+
+/* As the command does, the operator repeats the acceptance until a new loss appears. */
 static void accept(struct injector *injector, uint32_t index, struct node *node) {
     struct instant now = world_now(injector->world);
-    struct buffer *seen = &injector->nodes[index].seen_losses;
+    struct buffer *seen = &injector->nodes[index].description;
     replica_samples_forget(injector->samples, index, now);
     truth_note_acceptance(injector->history, index, now.nanoseconds);
     injector->nodes[index].gives_up = true;
@@ -75,16 +80,16 @@ static void watch_node(struct injector *injector, uint32_t index) {
     if (!is_at_hand || !waits_for_operator(injector, node)) {
         *since = now;
         if (is_at_hand && !losses_are_reported(node) && replica_holes(node)->count == 0)
-            buffer_clear(&injector->nodes[index].seen_losses);
+            buffer_clear(&injector->nodes[index].description);
         injector->nodes[index].gives_up &=
             !is_at_hand || store_next_damage(node->store, 0, &damage);
         return;
     }
-    struct buffer *seen = &injector->nodes[index].seen_losses;
+    struct buffer *seen = &injector->nodes[index].description;
     if (seen->size > 0 && has_waited(injector, index, ACCEPT_SECONDS))
         accept(injector, index, node);
     else if (seen->size == 0 && has_waited(injector, index, LOOK_SECONDS))
-        acceptance_describe(node, seen);
+        look(injector, index, node);
 }
 
 void injector_give_up_lost_keys(struct injector *injector) {
@@ -94,4 +99,17 @@ void injector_give_up_lost_keys(struct injector *injector) {
 
 bool injector_node_gives_up(const struct injector *injector, uint32_t node) {
     return injector->nodes[node].gives_up;
+}
+
+void injector_check_acceptance(struct injector *injector, uint32_t node,
+                               const struct mark_hit *hit) {
+    const char *unseen =
+        seen_losses_miss(&injector->nodes[node].seen, *injector->nodes[node].running,
+                         injector->started_at[node], hit);
+    if (unseen != NULL)
+        history_fail(injector->history,
+                     VIOLATION(ORACLE_MARGINS, world_now(injector->world), .node = named(node),
+                               .rule = "a loss is accepted unseen"),
+                     "%s accepts %s, which the operator has not seen",
+                     injector->scenario->cluster.nodes[node].name, unseen);
 }

@@ -42,6 +42,8 @@ static void take_hit(struct run *run, uint32_t host, const struct mark_hit *hit)
                                     now);
         run_note_lost_keys(run, host);
     }
+    if (hit->mark == MARK_HOLE_ACCEPTED || hit->mark == MARK_LOSS_ACCEPTED)
+        injector_check_acceptance(run->injector, host, hit);
     /* A scrub repairs the tree, which would hide the bug that spoiled it. */
     if (hit->mark == MARK_TREE_MISMATCH && !truth_disk_is_harmed(run->history, host))
         history_fail(run->history,
