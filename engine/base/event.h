@@ -112,6 +112,7 @@ struct event {
     /* of a start: it differs once the page cache has been lost. 0: the host cannot tell */
     uint64_t boot;
     uint64_t disk_free_bytes; /* of some timeouts, for operators to read; 0: no news */
+    bool brings_mark;         /* of a timeout: the operator has just set the founding mark */
 };
 
 #endif

@@ -53,6 +53,7 @@ enum peer_field {
     X(31, NUMBER, version_in_use, PEER_PROTOCOL_OLDEST)                                            \
     X(32, NUMBER, version_founded, PROTOCOL_DEFAULTS)                                              \
     X(33, NUMBER, keyspaces, PROTOCOL_DEFAULTS)                                                    \
+    X(34, NUMBER, lacks_mark, PROTOCOL_DEFAULTS)                                                   \
     X(40, NUMBER, ballot, PEER_PROTOCOL_OLDEST)                                                    \
     X(41, NUMBER, held, PEER_PROTOCOL_OLDEST)                                                      \
     X(50, NUMBER, readiness, PEER_PROTOCOL_OLDEST)                                                 \
@@ -66,7 +67,7 @@ enum peer_field {
 /* Such a field may be sent before the cluster has its version, because it does no harm that an
  * older program skips it. */
 static inline bool peer_tag_is_ignorable(uint32_t tag) {
-    return tag == 22 || tag == 33;
+    return tag == 22 || tag == 33 || tag == 34;
 }
 
 enum {

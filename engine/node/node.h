@@ -48,6 +48,10 @@ uint64_t node_wants_bytes(const struct node *node, struct link_id link);
 
 enum node_phase { NODE_NEW, NODE_RECOVERING, NODE_SERVING, NODE_STOPPING, NODE_HALTED };
 enum node_phase node_phase(const struct node *node);
+/* The node has tried its peers, and neither it nor any of them may found (founding_mark.h). */
+bool node_awaits_mark(const struct node *node);
+/* From now on, its directory needs no founding mark. */
+bool node_is_durably_confirmed(const struct node *node);
 const struct ring *node_ring(const struct node *node);
 /* Of the cluster's map that the node goes by; 1 until it is changed for the first time. */
 uint64_t node_map_version(const struct node *node);

@@ -1,6 +1,8 @@
 /* A node's process: how it is started, what its end means, and what it has logged. */
 #include "harness/real/real_internal.h"
 
+#include "server/yaml/daemon_settings.h"
+
 #include "engine/cluster/peer_message.h"
 
 #include <fcntl.h>
@@ -51,6 +53,15 @@ void daemon_path(const struct real_node *node, const char *ending, char path[PAT
     (void)snprintf(path, PATH_MAX, "%s/%s%s", node->real->directory, node->name, ending);
 }
 
+/* As `dunlin init` writes one. The start turns it into the founding mark. */
+static void write_ticket(const struct real_node *node) {
+    char path[PATH_MAX];
+    daemon_path(node, ".yaml" FOUNDING_TICKET, path);
+    FILE *file = fopen(path, "w");
+    if (file == NULL || fclose(file) != 0)
+        real_give_up("%s has no founding ticket", node->name);
+}
+
 /* An old program may know no --record. */
 void daemon_start(struct real_node *node, const struct node_config *config) {
     const struct real_settings *settings = &node->real->settings;
@@ -59,6 +70,8 @@ void daemon_start(struct real_node *node, const struct node_config *config) {
     daemon_path(node, ".log", log);
     daemon_path(node, ".recording", recording);
     node_file_write(node, config);
+    if (!config->lacks_mark)
+        write_ticket(node);
     node->has_old_program = config->protocol_newest != 0;
     node->was_told_to_stop = node->is_paused = node->stands = false;
     node->waited = 0;

@@ -1,21 +1,24 @@
 /* dunlin serve: one node, until it is told to stop. */
 #include "engine/node/core/budget.h"
+#include "server/client/address.h"
 #include "server/daemon/config/config_check.h"
 #include "server/daemon/config/daemon_rows.h"
 #include "server/daemon/config/io_thread_count.h"
 #include "server/daemon/config/server_config.h"
 #include "server/daemon/host/host.h"
 #include "server/daemon/join/discover.h"
+#include "server/daemon/join/founding_watch.h"
 #include "server/daemon/join/join.h"
 #include "server/daemon/join/keyspace_edits.h"
 #include "server/daemon/join/old_directory.h"
-#include "server/daemon/join/sole_founder.h"
 #include "server/daemon/monitor/http_server.h"
 #include "server/daemon/monitor/monitor.h"
 #include "server/daemon/system/descriptors.h"
 #include "server/daemon/system/huge_pages.h"
 #include "server/daemon/system/spare_memory.h"
 #include "server/daemon/wire/io_threads.h"
+#include "server/files/empty_directory.h"
+#include "server/files/mark_file.h"
 #include "server/memory/host_memory.h"
 #include "server/subcommand.h"
 
@@ -23,6 +26,7 @@
 #include "engine/base/text.h"
 #include "server/options/options.h"
 #include "server/text/quoting.h"
+#include "server/yaml/config_file.h"
 
 #include <signal.h>
 #include <stdio.h>
@@ -39,7 +43,7 @@ static const char USAGE[] =
     "certificates, users, secrets and the log level.\n"
     "\n" OPTIONS_HERE "\n"
     "examples:\n"
-    "  dunlin serve --dir /tmp/one --listen 127.0.0.1:7000\n"
+    "  dunlin serve --dir /tmp/one --listen 127.0.0.1:7000 --founding always\n"
     "  dunlin serve --config /etc/dunlin/n1.yaml --sync always\n"
     "  dunlin serve --config /etc/dunlin/n1.yaml --check\n";
 
@@ -106,10 +110,6 @@ static int run(const struct host_source *source, struct monitor *monitor, struct
                                    .directory = config->directory,
                                    .client_address = config->listen,
                                    .peer_address = config->listen_peers};
-    if (!sole_founder_may_start(config, problem))
-        return EXIT_USAGE;
-    if (!sole_founder_rejoin(config, problem))
-        return EXIT_FAILED;
     uint64_t descriptors = descriptors_raise();
     if (!io_thread_count_choose(config, descriptors, &options.io_threads, problem))
         return EXIT_USAGE;
@@ -130,6 +130,18 @@ static int run(const struct host_source *source, struct monitor *monitor, struct
     int code = host_run(host) == 0 ? EXIT_DONE : EXIT_FAILED;
     host_destroy(host);
     return code;
+}
+
+/* Release 0.9 resolved a file's relative `directory` from the working directory. */
+static bool misses_no_data(const struct server_config *config, struct buffer *problem) {
+    if (config->resolved_directory.size == 0 || directory_has_entries(config->directory) ||
+        !directory_has_entries(config->file->directory))
+        return true;
+    append_format(problem,
+                  "`directory` is relative to the node's file, and so means %s, which is empty. "
+                  "But ./%s has data: move it there, or write its absolute path",
+                  config->directory, config->file->directory);
+    return false;
 }
 
 static bool fits_directory(const struct server_config *config, struct buffer *problem) {
@@ -157,9 +169,10 @@ static int found(const struct server_config *config, bool joins, struct buffer *
         text_append(problem, "a node that joins a cluster founds none: leave --found out");
         return EXIT_USAGE;
     }
-    if (!sole_founder_found(config, problem))
+    if (!mark_file_set(config->directory, problem))
         return EXIT_FAILED;
-    printf("%s: founded; now start the node without --found\n", config->directory);
+    printf("%s is marked. Its node founds the cluster if it runs, or starts within an hour\n",
+           config->directory);
     return EXIT_DONE;
 }
 
@@ -202,18 +215,6 @@ static int start(struct server_config *config, const char *path, const char *joi
     return code;
 }
 
-/* False when founding has failed. A ticket that cannot be removed does not count. */
-static bool use_ticket(const struct server_config *config, const char *path, bool founds,
-                       struct buffer *problem) {
-    struct buffer ticket = {0};
-    text_append(&ticket, path != NULL ? path : "");
-    text_append(&ticket, FOUNDING_TICKET);
-    buffer_put_u8(&ticket, 0);
-    bool has_one = path != NULL && remove((const char *)ticket.data) == 0;
-    buffer_deinit(&ticket);
-    return !has_one || !founds || sole_founder_found(config, problem);
-}
-
 struct serve_options {
     struct server_overrides overrides;
     const char *path, *join;
@@ -231,11 +232,13 @@ static int serve(struct serve_options *options) {
     notes_set_style(&config.log);
     if (is_loaded) {
         note_report_warnings(path, buffer_bytes(&config.warnings));
-        if (options->only_checks)
+        if (!misses_no_data(&config, &problem))
+            code = EXIT_USAGE;
+        else if (options->only_checks)
             code = check(&config, path, join, &problem);
         else if (options->only_migrates)
             code = old_directory_request_migration(&config, &problem);
-        else if (!use_ticket(&config, path, join == NULL && config.join.count == 0, &problem))
+        else if (!founding_use_ticket(&config, path, &problem))
             code = EXIT_FAILED;
         else if (options->only_founds)
             code = found(&config, join != NULL, &problem);
@@ -266,7 +269,8 @@ static struct operands read_options(struct serve_options *options, int argc, cha
         option_flag("--check", &options->only_checks,
                     "only checks the file and the options: exit code 0 or 2"),
         option_flag("--found", &options->only_founds,
-                    "only marks the directory as that of a new cluster of one: see --founding"),
+                    "only marks the directory, so that its node founds a new cluster. Run it once, "
+                    "for one founder: while that waits, or up to an hour before it starts"),
         option_flag("--migrate", &options->only_migrates,
                     "only marks a directory from before release 0.9, so that the next start "
                     "migrates it. Stop all nodes first: see docs/upgrade.md"),
@@ -312,6 +316,16 @@ static struct operands read_options(struct serve_options *options, int argc, cha
     return options_try_to_read("dunlin serve", USAGE, rows, argc, argv, problem);
 }
 
+/* Without a file or a directory, and out of reach of other machines. */
+static bool is_trial(const struct serve_options *options) {
+    const struct server_overrides *set = &options->overrides;
+    const char *const addresses[] = {set->listen, set->listen_peers, set->advertise_peers};
+    bool is = options->path == NULL && set->directory == NULL;
+    for (size_t i = 0; i < sizeof addresses / sizeof *addresses; i++)
+        is = is && (addresses[i] == NULL || address_is_loopback(addresses[i]));
+    return is;
+}
+
 int subcommand_serve(int argc, char **argv) {
     struct serve_options options = {.overrides.record_bytes_max = (uint64_t)4 << 30};
     struct server_overrides *overrides = &options.overrides;
@@ -331,5 +345,7 @@ int subcommand_serve(int argc, char **argv) {
     }
     if (overrides->discover != NULL && !discover_check(overrides->discover, options.join))
         return EXIT_USAGE;
+    if (overrides->founding == NULL && is_trial(&options))
+        overrides->founding = "always";
     return serve(&options);
 }

@@ -11,5 +11,7 @@
 
 /* Null if the store has no map, or the map is damaged. Other damage in the store is ignored. */
 struct cluster_map *stored_map_read(const struct stopped_store *stopped);
+/* Whether the store has the identity of its cluster. */
+bool stored_cluster_is_settled(const struct stopped_store *stopped);
 
 #endif

@@ -13,10 +13,14 @@ x-node: &node
   stop_grace_period: 1m
 
 services:
-  # Writes the nodes' files and random passwords into the volume, at the first start only.
+  # At the first start only: lets n1 found the cluster, and writes the nodes' files and random
+  # passwords into the volume.
   init:
     <<: *dunlin
-    entrypoint: [sh, -c, "test -e n1.yaml || dunlin init n1 n2 n3"]
+    entrypoint:
+      - sh
+      - -c
+      - test -e n1.yaml || { dunlin serve --found --dir n1 && dunlin init n1 n2 n3; }
   n1:
     <<: *node
     command: [serve, --config, n1.yaml]

@@ -1,4 +1,7 @@
 # The node of dunlin.service. As it is, it runs a cluster of one that only this machine can reach.
+# An empty node serves nothing until you found its cluster, once:
+#
+#     runuser -u dunlin -- dunlin serve --config /etc/dunlin/dunlin.yaml --found
 #
 # For a real cluster, `dunlin init HOST...` writes a file for each node, and with --join for later
 # ones. Put this machine's files beside this one, and start dunlin@NAME.service in place of this
@@ -16,7 +19,6 @@ node: n1
 directory: /var/lib/dunlin/default
 
 # Where it listens for clients, and for the other nodes. Any address but loopback needs a password.
-# An empty node that other machines can reach as a peer needs `dunlin serve --found` first.
 listen: 127.0.0.1:7000
 listen_peers: 127.0.0.1:8000
 #password: a long random text

@@ -150,6 +150,7 @@ static void node(struct recording_codec *codec, struct node_config *config) {
     U32(config->protocol_newest);
     SWITCH(config->omits_scripts);
     SWITCH(config->omits_keyspaces);
+    SWITCH(config->lacks_mark);
     SWITCH(config->takes_jobs);
     settings(codec, &GENERAL_TABLE, config);
     settings(codec, &TIMING_TABLE, config);
@@ -233,6 +234,7 @@ static void fields_of_kind(struct recording_codec *codec, struct event *event) {
         break;
     case EVENT_TIMEOUT:
         U64(event->disk_free_bytes);
+        SWITCH(event->brings_mark);
         break;
     case EVENT_LINK_ACCEPTED:
         NUMBER(event->role, enum link_role, LINK_PEER);

@@ -173,9 +173,6 @@ void init_plan_append_file(const struct init_plan *plan, uint32_t index, struct 
     append_own_part(plan, &plan->nodes.items[index], to);
     if (plan->known > 0)
         append_join(plan, to);
-    else if (init_plan_has_ticket(plan))
-        text_append(to, "# Also on loopback, a lost disk does not make it a second cluster.\n"
-                        "founding: once\n");
     text_append(to, "\n# --- From here on, the files of all nodes are the same. ---\n\n");
     if (plan->known > 0) {
         buffer_append(to, plan->shared);

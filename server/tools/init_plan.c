@@ -250,7 +250,7 @@ bool init_plan_add(struct init_plan *plan, const char *word) {
 }
 
 bool init_plan_has_ticket(const struct init_plan *plan) {
-    return plan->nodes.count == 1 && init_node_is_loopback(&plan->nodes.items[0]);
+    return plan->known == 0 && init_node_is_loopback(&plan->nodes.items[0]);
 }
 
 void init_plan_choose_tls(struct init_plan *plan) {

@@ -80,7 +80,7 @@ bool init_node_is_loopback(const struct init_node *node);
 bool init_nodes_share_host(const struct init_node *left, const struct init_node *right);
 /* Counts the plan's nodes on the same host as `node`. */
 uint32_t init_plan_count_beside(const struct init_plan *plan, const struct init_node *node);
-/* Whether the sole founder gets a FOUNDING_TICKET. Only a file for this very machine does, because
+/* Whether the first founder gets a FOUNDING_TICKET. Only a file for this very machine does, because
  * a copy could bring the ticket back. */
 bool init_plan_has_ticket(const struct init_plan *plan);
 /* The commented configuration of one node. */

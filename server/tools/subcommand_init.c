@@ -212,16 +212,15 @@ static void print_next_steps(const struct init_plan *plan, const char *out) {
                "%s/ca.key  signs the certificates of later nodes: keep it off the nodes\n",
                out, out);
     print_start(plan, name);
-    if (plan->nodes.count == 1)
-        printf("%s, and never again, found the cluster as the node's user:\n"
+    if (plan->per_host > 1)
+        print_machine_steps(plan);
+    if (plan->known == 0)
+        printf("%s found the cluster, on the host of %s only, and never again:\n"
                "  dunlin serve --config %s.yaml --found\n"
                "or, with the Debian package:\n"
                "  runuser -u dunlin -- dunlin serve --config /etc/dunlin/%s.yaml --found\n",
-               init_plan_has_ticket(plan) ? "If you copy the file, then before its first start"
-                                          : "Before its first start",
-               name, name);
-    if (plan->per_host > 1)
-        print_machine_steps(plan);
+               init_plan_has_ticket(plan) ? "If you copy the files, then" : "Then", name, name,
+               name);
     print_changed_shares(plan);
     if (plan->known == 0)
         printf("\nKeep these files. To add a machine: dunlin init HOST --join %s/%s.yaml%s\n", out,
@@ -298,7 +297,8 @@ int subcommand_init(int argc, char **argv) {
                     "where the files go (default: the current directory)"),
         option_text("--cluster NAME", &plan.cluster, "the cluster's name (default dunlin)"),
         option_text("--dir DIRECTORY", &plan.data,
-                    "on the hosts: nodes keep their data below it (default /var/lib/dunlin)"),
+                    "on the hosts: nodes keep their data below it (default /var/lib/dunlin). A "
+                    "relative path starts at the node's file"),
         option_int("--port PORT", &plan.port, 1, UINT16_MAX,
                    "for clients (default 7000). Peers listen 1000 ports higher"),
         option_int("--nodes-per-host COUNT", &plan.per_host, 1, PER_HOST_MAX,

@@ -3,6 +3,7 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/text.h"
+#include "server/files/mark_file.h"
 #include "server/files/whole_file.h"
 #include "server/options/options.h"
 #include "server/text/quoting.h"
@@ -60,13 +61,9 @@ static bool write_config(const struct local_cluster *cluster, uint64_t node, cha
     FILE *file = fopen(path, "w");
     if (file == NULL)
         return false;
-    char directory[PATH_MAX];
     struct buffer head = {0};
-    snprintf(directory, sizeof directory, "%s/n%llu", cluster->directory,
-             (unsigned long long)node + 1);
-    append_format(&head, "cluster: local\nnode: n%llu\ndirectory: ", (unsigned long long)node + 1);
-    append_yaml_text(&head, directory);
-    append_format(&head, "\nlog_level: ");
+    append_format(&head, "cluster: local\nnode: n%llu\ndirectory: ./n%llu\nlog_level: ",
+                  (unsigned long long)node + 1, (unsigned long long)node + 1);
     append_yaml_text(&head, cluster->log_level);
     append_format(&head, "\nstore:\n  sync: ");
     append_yaml_text(&head, cluster->sync);
@@ -192,18 +189,31 @@ static bool fits_promise(const struct local_cluster *cluster) {
     return false;
 }
 
-static bool start_nodes(struct local_cluster *cluster) {
-    if (!is_utf8(bytes_of_text(cluster->directory))) {
-        fprintf(stderr, "dunlin: --dir must be UTF-8, because the nodes' files name it\n");
-        return false;
+/* A cluster is new until its nodes have their files. */
+static bool mark_if_new(const struct local_cluster *cluster) {
+    char path[PATH_MAX];
+    struct buffer problem = {0};
+    snprintf(path, sizeof path, "%s/n1.yaml", cluster->directory);
+    bool is_new = access(path, F_OK) != 0, is_marked = true;
+    for (uint64_t node = 1; is_new && is_marked && node <= cluster->nodes; node++) {
+        snprintf(path, sizeof path, "%s/n%llu", cluster->directory, (unsigned long long)node);
+        is_marked = mark_file_set(path, &problem);
     }
+    if (!is_marked)
+        fprintf(stderr, "dunlin: %.*s\n", (int)problem.size, (const char *)problem.data);
+    buffer_deinit(&problem);
+    return is_marked;
+}
+
+static bool start_nodes(struct local_cluster *cluster) {
     if (mkdir(cluster->directory, 0750) == 0 ? !whole_file_sync_name(cluster->directory)
                                              : errno != EEXIST) {
         fprintf(stderr, "dunlin: cannot make directory %s: %s\n", cluster->directory,
                 strerror(errno));
         return false;
     }
-    if (!lock_directory(cluster) || !fits_data(cluster) || !fits_promise(cluster))
+    if (!lock_directory(cluster) || !fits_data(cluster) || !fits_promise(cluster) ||
+        !mark_if_new(cluster))
         return false;
     /* A cluster that was founded without the keyspace may have such keys already. */
     cluster->has_linearizable = was_linearizable(cluster, "cas", true);

@@ -19,7 +19,8 @@ enum founding { FOUNDING_ALWAYS, FOUNDING_LOOPBACK, FOUNDING_ONCE };
 
 #define DAEMON_SETTINGS(X)                                                                         \
     X(directory, DAEMON_TEXT, "dunlin-data", "--dir DIRECTORY", DAEMON_OWN | DAEMON_VITAL,         \
-      "where the node keeps its data; made when missing, and locked while the node runs")          \
+      "where the node keeps its data; made when missing, and locked while the node runs. In a "    \
+      "file, a relative path starts at that file")                                                 \
     X(listen, DAEMON_TEXT, "127.0.0.1:7000", "--listen HOST:PORT", DAEMON_OWN,                     \
       "for clients; any address but loopback needs `password` or `users`")                         \
     X(listen_peers, DAEMON_TEXT, "127.0.0.1:8000", "--listen-peers HOST:PORT", DAEMON_OWN,         \
@@ -30,10 +31,11 @@ enum founding { FOUNDING_ALWAYS, FOUNDING_LOOPBACK, FOUNDING_ONCE };
       "where clients reach the node, if not as `members` or `listen` say")                         \
     X(advertise_peers, DAEMON_TEXT, "", "--advertise-peers HOST:PORT", DAEMON_OWN,                 \
       "the same for the other nodes")                                                              \
-    X(founding, SETTING_CHOICE(founding, "always, loopback, once"), "loopback", "--founding WHEN", \
+    X(founding, SETTING_CHOICE(founding, "always, loopback, once"), "once", "--founding WHEN",     \
       DAEMON_OWN,                                                                                  \
-      "when an empty node without other `members` or `join` founds a cluster. `once`: after "      \
-      "`dunlin serve --found`. `loopback`: also if no other machine can reach it as a peer")       \
+      "when empty nodes found a cluster. `once`: after `dunlin serve --found`. `always`: for "     \
+      "clusters that are thrown away, and the default on loopback without --config and --dir. "    \
+      "`loopback` means `once`")                                                                   \
     X(nodes_per_host, SETTING_NUMBER(1, NODES_PER_HOST_MAX), "1", "--nodes-per-host COUNT",        \
       DAEMON_OWN,                                                                                  \
       "how many nodes share this machine. The defaults of `store.cache`, `limits.memory` and "     \

@@ -51,8 +51,6 @@ class FirstStart(unittest.TestCase):
         return ports, load("n1.yaml")["password"]
 
     def start(self, name, **environment):
-        if "founding" in load(f"{name}.yaml"):
-            self.assertEqual(dunlin("serve", "--config", f"{name}.yaml", "--found").returncode, 0)
         return self.servers.spawn(name, f"{BIN}/dunlin", "serve", "--config", f"{name}.yaml",
                                   env={**os.environ, **environment})
 

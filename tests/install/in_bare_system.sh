@@ -40,6 +40,7 @@ ls /usr/share/man/man1/dunlin{,-sim}.1.gz /usr/share/zsh/vendor-completions/_dun
 ls /usr/share/dunlin/{prometheus/alerts,kubernetes/dunlin}.yaml >/dev/null
 
 dunlin-sim run /usr/share/dunlin/scenarios/partition_heals.yaml --quiet
+runuser -u dunlin -- dunlin serve --config /etc/dunlin/dunlin.yaml --found
 start_node
 dunlin put cart:17 apples >/dev/null 2>&1
 stop_node

@@ -195,10 +195,10 @@ class Processes:
             self.exit_code(name)
 
     def serve_by_flags(self, name: Any, program: str, *flags: str) -> None:
-        """A node whose file has nothing but the long timeouts."""
+        """A node that founds freely, and whose file has nothing but the long timeouts."""
         file = pathlib.Path(self.directory, "timing.yaml")
         file.write_text(with_long_timeouts())
-        self.spawn(name, program, "serve", "--config", str(file), *flags)
+        self.spawn(name, program, "serve", "--config", str(file), "--founding", "always", *flags)
 
     def log_path(self, name: Any) -> pathlib.Path:
         return pathlib.Path(self.directory, f"{name}.log")
@@ -226,6 +226,7 @@ class Cluster(Processes):
         self.program, self.settings, self.place = program, settings, place
         self.ports = {f"n{i + 1}": tuple(free_ports(2)) for i in range(count)}  # clients, peers
         self.founders = list(self.ports)
+        self.unmarked = set(self.founders)
         self.port = self.ports["n1"][0]
         self.address = f"127.0.0.1:{self.port}"
         self.login: tuple[str, ...] = ()
@@ -242,10 +243,18 @@ class Cluster(Processes):
             f"client_address: '127.0.0.1:{self.ports[one][0]}', "
             f"address: '127.0.0.1:{self.ports[one][1]}'}}\n" for one in self.founders)
 
+    def mark(self, name: str) -> None:
+        """Its next start may found the cluster, by a ticket like that of `dunlin init`. Each
+        founder gets one with its first file."""
+        self.unmarked.discard(name)
+        pathlib.Path(self.directory, f"{name}.yaml.founds").touch()
+
     def configure(self, name: str, text: str) -> None:
         """Writes NAME.yaml: where the node lives, and this text. A new name gets free ports."""
         if name not in self.ports:
             self.ports[name] = tuple(free_ports(2))
+        if name in self.unmarked:
+            self.mark(name)
         clients, peers = self.ports[name]
         pathlib.Path(self.directory, f"{name}.yaml").write_text(
             f"node: {name}\ndirectory: {self.data(name)}\nlisten: 127.0.0.1:{clients}\n"

@@ -184,6 +184,8 @@ struct node_config {
      * founded: only a new cluster runs scripts, and has keyspace_config_of_locks(). While that
      * version is not known, the safer choice holds: no scripts, and safe locks. */
     bool omits_scripts, omits_keyspaces;
+    /* The host has found no founding mark, so an empty directory founds nothing: peers/gate.h. */
+    bool lacks_mark;
     bool takes_jobs; /* the host performs EFFECT_JOB; otherwise the steps do all the work */
     /* An empty secret is not set. The node's own copy of the configuration has none of these:
      * users.h and peers/peer_proof.h keep their digests. */

@@ -44,6 +44,10 @@ enum node_phase node_phase(const struct node *node) {
     return node->phase;
 }
 
+bool node_awaits_mark(const struct node *node) {
+    return node->takes_clients && !node->identity.is_marked;
+}
+
 const struct ring *node_ring(const struct node *node) {
     return &node->ring;
 }

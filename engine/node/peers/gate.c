@@ -23,7 +23,8 @@ static bool has_met_confirmed_member(const struct node *node) {
 
 static bool has_met_enough(const struct node *node) {
     return has_met_confirmed_member(node) ||
-           (write_floor_has_heard_all(node) && first_placement_is_known(node));
+           (node->identity.is_marked && write_floor_has_heard_all(node) &&
+            first_placement_is_known(node));
 }
 
 /* The note of this life saves the floor together with the bit. */
@@ -66,6 +67,8 @@ const char *gate_refusal(const struct node *node, const struct keyspace *keyspac
     /* A map that it waited for may have come since the last look. */
     if (node->identity.is_valid || has_met_enough(node))
         return NULL;
+    if (!node->identity.is_marked)
+        return "this node " GATE_UNMARKED;
     if (first_placement_is_lost(node))
         return "this node " FIRST_PLACEMENT_LOST;
     if (first_placement_may_differ(node, keyspace, partition))

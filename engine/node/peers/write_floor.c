@@ -13,6 +13,7 @@ void write_floor_tell(struct node *node, uint32_t member, const struct floor_new
                                    .gaps = news->gaps,
                                    .statement = news->statement,
                                    .last_copies = news->may_keep_last_copies,
+                                   .lacks_mark = !node->identity.is_marked,
                                    .payload = buffer_bytes(&seals)};
     /* A floor without gaps only announces a confirmation, and repeats the holes. */
     struct buffer *told = &node->peers->members[member]->told_holes;

@@ -130,7 +130,7 @@ bool cluster_id_is_pending(const struct node *node) {
 
 void cluster_id_settle(struct node *node) {
     const struct cluster_id_protocol *protocol = &node->shape->cluster_id;
-    if (!cluster_id_is_settled(&node->cluster_id))
+    if (!cluster_id_is_settled(&node->cluster_id) && node->identity.is_marked)
         agree(node);
     cluster_id_stage(node);
     if (!cluster_id_equal(&protocol->written.id, &node->cluster_id_durable) &&

@@ -71,7 +71,8 @@ bool founding_settle_placement(struct node *node) {
     const struct first_placement *first = &match->first_placement;
     if (first->certainty == PLACEMENT_CERTAIN)
         return false;
-    bool is_agreed = node->map > 1 || match->agreeing + 1 == members_count(node);
+    bool is_agreed =
+        node->map > 1 || (node->identity.is_marked && match->agreeing + 1 == members_count(node));
     bool follows = first->must_follow && node->map == 1;
     enum placement_certainty certainty = is_agreed && !follows ? PLACEMENT_CERTAIN : first->heard;
     if (certainty == first->certainty)

@@ -242,6 +242,16 @@ static void tell(const struct config_problem *found, const char *path, struct bu
     text_append(problem, found->why);
 }
 
+/* Like the file's other paths, so that the working directory does not choose the data. */
+static void resolve_directory(struct server_config *config, const char *path) {
+    const char *given = config->file->directory, *slash = path == NULL ? NULL : strrchr(path, '/');
+    if (slash == NULL || config->directory != given || given[0] == '/' || given[0] == 0)
+        return;
+    append_format(&config->resolved_directory, "%.*s%s", (int)(slash + 1 - path), path, given);
+    buffer_put_u8(&config->resolved_directory, 0);
+    config->directory = (const char *)config->resolved_directory.data;
+}
+
 bool server_config_load(struct server_config *config, const char *path,
                         const struct server_overrides *overrides, struct buffer *problem) {
     struct settings settings = {0};
@@ -255,6 +265,7 @@ bool server_config_load(struct server_config *config, const char *path,
     daemon_rows_apply(config, overrides, settings.text, &settings.problem);
     apply_log_style(config, overrides);
     if (config->file != NULL) {
+        resolve_directory(config, path);
         apply_all(&settings, config, overrides);
         config_secrets_apply(config, overrides, path, settings.text, &settings.problem);
         check_whole(&settings, &config->node);
@@ -282,6 +293,7 @@ void server_config_deinit(struct server_config *config) {
     memory_release(config->keyspaces);
     buffer_deinit(&config->warnings);
     buffer_deinit(&config->announced);
+    buffer_deinit(&config->resolved_directory);
     buffer_deinit(&config->map);
     free(config->cluster);
     memset(config, 0, sizeof *config);

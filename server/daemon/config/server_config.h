@@ -44,6 +44,7 @@ struct server_config {
     DAEMON_SETTINGS(DAEMON_AS_FIELD)
     struct machine_sizes sizes;
     struct buffer announced;
+    struct buffer resolved_directory; /* holds `directory` if the file gave a relative one */
     struct tls_config tls;
     struct config_secrets secrets;
     struct log_style log;     /* also after a failure to load, as far as it was known by then */

@@ -9,6 +9,7 @@
 #include "server/daemon/host/host.h"
 #include "server/daemon/host/host_tls.h"
 #include "server/daemon/host/read_pool.h"
+#include "server/daemon/join/founding_watch.h"
 #include "server/daemon/join/keyspace_edits.h"
 #include "server/daemon/join/map_copy.h"
 #include "server/daemon/system/heap_trim.h"
@@ -119,7 +120,7 @@ struct host {
     uv_async_t signals;
     struct resolver *resolver;
     struct host_source source;
-    bool was_refusing; /* sole_founder.h */
+    struct founding_watch founding;
     struct map_copy map_copy;
     bool remembers_keyspaces;
     struct host_tls tls;

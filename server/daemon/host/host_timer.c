@@ -30,8 +30,10 @@ static void on_idle(uv_idle_t *idle) {
     if (!is_due(host))
         return;
     io_threads_catch_up(host->io, duration_of_milliseconds(READING_LAG_MILLISECONDS));
-    host_step(host,
-              &(struct event){.kind = EVENT_TIMEOUT, .disk_free_bytes = host_look_at_space(host)});
+    const struct server_config *config = host->source.started;
+    host_step(host, &(struct event){.kind = EVENT_TIMEOUT,
+                                    .disk_free_bytes = host_look_at_space(host),
+                                    .brings_mark = founding_watch_finds_mark(config, host->node)});
 }
 
 static void on_alarm(uv_poll_t *alarm, int status, int events) {

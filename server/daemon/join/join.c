@@ -265,6 +265,21 @@ static bool would_serve_alone(const struct server_config *config, const struct c
     return would;
 }
 
+/* Such a node needs no map from the others, who may all be down. `map` gets the one in its store,
+ * unless its file describes the cluster. */
+static bool is_founder_with_data(const struct server_config *config, struct cluster_map **map) {
+    struct stopped_store stopped;
+    struct buffer ignored = {0};
+    bool has_data = stopped_store_open(&stopped, config->directory, false, &ignored);
+    buffer_deinit(&ignored);
+    if (!has_data)
+        return false;
+    has_data = stored_cluster_is_settled(&stopped);
+    *map = has_data ? stored_map_read(&stopped) : NULL;
+    stopped_store_close(&stopped);
+    return *map != NULL || (has_data && config->is_founder && config->node.member_count > 1);
+}
+
 bool join_cluster(struct server_config *config, const struct cluster_access *access,
                   struct buffer *problem) {
     if (config->secrets.admits_no_peers) {
@@ -276,6 +291,8 @@ bool join_cluster(struct server_config *config, const struct cluster_access *acc
         cluster_map_destroy(map);
         return false;
     }
+    if (map == NULL && is_founder_with_data(config, &map) && map == NULL)
+        return true;
     if (map == NULL)
         map = ask_to_join(config, access, problem);
     if (map == NULL)

@@ -8,7 +8,7 @@
  * It is refused when that member answers, or has another address.
  *
  * At later starts it asks nobody, because the node that it asked then may be gone: it has kept the
- * map beside its data, and hears of newer ones from the members.
+ * map beside its data, and hears of newer ones from the members. Nor does a founder with data ask.
  *
  *     if (!join_cluster(&config, &config.join, &problem)) ...
  */

@@ -62,7 +62,23 @@ static bool keyspaces_stay(const struct server_config *config, struct directory_
     return true;
 }
 
+/* Release 0.9 left this file with the data of a cluster that it had founded by mistake. */
+static bool is_of_second_cluster(const struct server_config *config, struct buffer *problem) {
+    char path[PATH_MAX];
+    (void)snprintf(path, sizeof path, "%s/must-join", config->directory);
+    if (access(path, F_OK) != 0)
+        return false;
+    append_format(problem,
+                  "%s has what this node stored alone, after it had lost its disk. Move that "
+                  "directory away, and add `join: HOST:PORT` with another member to the node's "
+                  "file. Only if it is to be a cluster of its own, delete %s",
+                  config->directory, path);
+    return true;
+}
+
 bool old_directory_may_start(const struct server_config *config, struct buffer *problem) {
+    if (is_of_second_cluster(config, problem))
+        return false;
     struct stopped_store stopped;
     struct buffer ignored = {0};
     bool is_open = stopped_store_open(&stopped, config->directory, false, &ignored);

@@ -24,7 +24,8 @@ func peerAddress(node int) string   { return clientAddress(nodes + node) }
 
 var dunlin = store{"Dunlin", openResp, func(directory string, node int) *exec.Cmd {
 	file := fmt.Sprintf("cluster: bench\nnode: n%d\ndirectory: %q\nlisten: %s\nlisten_peers: %s\n"+
-		"log_level: error\nkeyspaces: [{name: default, linearizable: true}]\nmembers:\n",
+		"founding: always\nlog_level: error\n"+
+		"keyspaces: [{name: default, linearizable: true}]\nmembers:\n",
 		node, directory, clientAddress(node), peerAddress(node))
 	for i := 0; i < nodes; i++ {
 		file += fmt.Sprintf("  - {name: n%d, address: %q, client_address: %q}\n", i, peerAddress(i), clientAddress(i))

@@ -13,11 +13,12 @@ build_image() {
     ok "the image builds"
 }
 
-start_lone_node() {
+start_lone_node() { # [new]
     echo correct-horse | install -m 400 -o 700 /dev/stdin password
     docker run -d --name lone -p 7000:7000 -v dunlin:/var/lib/dunlin \
         -v "$PWD/password:/run/password:ro" dunlin \
         serve --listen 0.0.0.0:7000 --password-file /run/password
+    [ "${1:-}" != new ] || docker exec lone dunlin serve --found
     eventually dunlin cluster health --password correct-horse
 }
 
@@ -29,7 +30,7 @@ stop() { # container
 
 run_lone_node() {
     login=(--pass correct-horse)
-    start_lone_node
+    start_lone_node new
     same "$(docker exec lone id -u)" 700
     write_keys 127.0.0.1 20
     stop lone
@@ -49,6 +50,7 @@ run_cluster() {
         docker run -d --name $node --network host -v $node:/var/lib/dunlin \
             -v "$PWD/$node:/etc/dunlin:ro" dunlin serve --config /etc/dunlin/$node.yaml
     done
+    docker exec n1 dunlin serve --config /etc/dunlin/n1.yaml --found
     dunlin cluster health --wait 5m "${A[@]}"
     write_keys 10.0.0.1 50
     docker kill n2

@@ -56,6 +56,7 @@ found_cluster() {
     kubectl create secret generic dunlin --from-literal=password=correct-horse \
         --from-literal=peer-secret="$(openssl rand -hex 24)"
     apply_manifest
+    eventually in_pod 0 dunlin serve --found --config /etc/dunlin/config/dunlin.yaml --node dunlin-0
     eventually are_ready 3
     cluster health --wait 5m
     write_keys "$(pod_address 1)" 100

@@ -52,6 +52,7 @@ start_node() { # name
 create_the_cluster() {
     dunlin init 10.0.0.1 10.0.0.2 10.0.0.3 --cluster shop --tls
     for node in n1 n2 n3; do start_node $node; done
+    runuser -u dunlin -- dunlin serve --config /etc/dunlin/n1.yaml --found
     is_healthy
     log_in
     write_keys 10.0.0.1 100

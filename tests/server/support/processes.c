@@ -1,5 +1,7 @@
 #include "tests/server/support/processes.h"
 
+#include "server/yaml/daemon_settings.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <netinet/in.h>
@@ -142,9 +144,22 @@ static void write_with_long_timeouts(FILE *file, const char *settings) {
         fputs(own + strlen(TIMING), file);
 }
 
+/* A founder's first file comes with a ticket, like that of `dunlin init`. */
+static void give_ticket_once(const struct test_cluster *cluster, const char *file_name) {
+    char ticket[48];
+    FILE *earlier = open_file(cluster, file_name, "r");
+    snprintf(ticket, sizeof ticket, "%s" FOUNDING_TICKET, file_name);
+    if (earlier != NULL)
+        fclose(earlier);
+    else
+        cluster_tell(cluster, ticket, "");
+}
+
 void cluster_configure(const struct test_cluster *cluster, int node, const char *settings) {
     char name[32];
     snprintf(name, sizeof name, "n%d.yaml", node + 1);
+    if (cluster->asks[node] == 0)
+        give_ticket_once(cluster, name);
     FILE *file = open_file(cluster, name, "w");
     assert_non_null(file);
     fprintf(file,

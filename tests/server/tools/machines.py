@@ -145,9 +145,8 @@ class MachinesTest(ClusterTest):
         settings = with_long_timeouts(settings)
         for name in (f"n{i + 1}" for i in range(count)):
             self.edit(self.shop / f"{name}.yaml", "#listen_metrics", f"{settings}listen_metrics")
-            if count == 1:
-                self.shell(f"dunlin serve --config {name}.yaml --found")
             self.install(name)
+        self.shell("dunlin serve --config n1.yaml --found")
         self.shell("dunlin cluster health --wait 2m $A")
 
     def application(self, host: str) -> Client:

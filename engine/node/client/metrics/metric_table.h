@@ -358,6 +358,8 @@
       "How long the disk has room for writes at that rate.")                                       \
     X("write_floor_valid", "dunlin_write_floor_valid", NODE(floor_is_valid),                       \
       "0 while a new, restored or damaged node is unconfirmed, and refuses keys.")                 \
+    X("founding_warning", "dunlin_awaits_founding", BY(founding_warning),                          \
+      "Set while this node has no data and no founding mark, and has met no member with either.")  \
     X("placement_warning", "dunlin_placement_lost", BY(placement_warning),                         \
       "Set while this node has lost its cluster's placement, and has met no member that has it.")  \
     X("clock_warning", "dunlin_clock_wrong", BY(clock_warning),                                    \

@@ -42,7 +42,7 @@ metric_value metric_write_release, metric_write_run_id, metric_write_port, metri
     metric_write_move_obstacle, metric_write_read_obstacle, metric_write_phase_obstacle,
     metric_write_plan_obstacle, metric_write_listed_keys, metric_write_differing_settings,
     metric_write_disk_growth, metric_write_disk_lasts, metric_write_placement_warning,
-    metric_write_member_slow, metric_write_is_slow;
+    metric_write_founding_warning, metric_write_member_slow, metric_write_is_slow;
 
 /* metric_values_connections.c */
 metric_value metric_write_closed_connections, metric_write_subscribers;

@@ -219,6 +219,10 @@ void metric_write_settings_problem(struct metric_writer *out, struct metric_sour
     write_warning(out, from->node.settings_problem);
 }
 
+void metric_write_founding_warning(struct metric_writer *out, struct metric_sources *from) {
+    write_warning(out, bytes_of_text(node_awaits_mark(from->engine) ? GATE_UNMARKED : ""));
+}
+
 void metric_write_placement_warning(struct metric_writer *out, struct metric_sources *from) {
     bool is_lost = first_placement_is_lost(from->engine);
     write_warning(out, bytes_of_text(is_lost ? FIRST_PLACEMENT_LOST : ""));

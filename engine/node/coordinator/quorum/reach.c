@@ -124,6 +124,8 @@ static const char *own_obstacle(const struct node *node) {
         return lone_clock_refusal(node);
     if (own_ailment(node) != NULL && member_health_finds_better(node))
         return own_ailment(node);
+    if (!node->identity.is_marked)
+        return "the node " GATE_UNMARKED;
     if (first_placement_is_lost(node))
         return "the node has lost the record of its cluster's placement";
     return settings_match_refusal(node);

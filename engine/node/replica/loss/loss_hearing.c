@@ -25,7 +25,8 @@ bool loss_hear(struct node *node, uint32_t member, const struct peer_message *me
     struct holes *holes = &node->replica->loss.holes;
     kept_statement_deinit(kept);
     buffer_append(&kept->leaves, message->holes);
-    buffer_append(&kept->bytes, message->statement);
+    if (node->identity.is_marked)
+        buffer_append(&kept->bytes, message->statement);
     kept->told.member = node->member_ids[member];
     kept->told.leaves = buffer_bytes(&kept->leaves);
     if (kept->bytes.size == 0)
@@ -60,7 +61,8 @@ bool loss_hear_floor(struct node *node, uint32_t member, const struct peer_messa
     if ((message->statement.size > 0 || peer->latest.told.directory == 0) &&
         !loss_hear(node, member, message, &peer->latest))
         return false;
-    note_first_directory(node, member);
+    if (node->identity.is_marked)
+        note_first_directory(node, member);
     statement_weigh(&peer->latest.told, &node->replica->loss.holes.directories);
     return true;
 }

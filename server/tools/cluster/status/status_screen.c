@@ -201,7 +201,8 @@ static void print_warnings(FILE *file, const char *name, const struct node_answe
         fprintf(file,
                 "%s: warning: has taken old values for deleted: see `dunlin backup set-aside`\n",
                 name);
-    if (info_text(answer->info, "placement_warning", text, sizeof text) && text[0] != 0)
+    if ((info_text(answer->info, "placement_warning", text, sizeof text) && text[0] != 0) ||
+        (info_text(answer->info, "founding_warning", text, sizeof text) && text[0] != 0))
         return; /* which is the node's problem */
     if (info_text(answer->info, "write_floor_valid", text, sizeof text) && text[0] == '0')
         fprintf(
@@ -255,7 +256,7 @@ static void print_repair(FILE *file, const char *name, const redisReply *info) {
 static void print_remarks(FILE *file, const struct cluster_view *view, uint32_t place) {
     const struct node_view *node = &view->nodes[view->by_name[place]];
     if (node->problem[0] != 0 && node->state != STATE_DOWN && !node->has_lone_clock &&
-        !is_repeated(view, place))
+        !node->awaits_founding && !is_repeated(view, place))
         fprintf(file, "%s: %s\n", node->name, node->problem);
     print_warnings(file, node->name, &view->answers[view->by_name[place]]);
     print_upkeep(file, node->name, view->answers[view->by_name[place]].info);

@@ -166,6 +166,17 @@ static void print_lone_clocks(FILE *file, const struct cluster_view *view) {
     }
 }
 
+/* All such nodes say the same. */
+static void print_unfounded(FILE *file, const struct cluster_view *view) {
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        const struct node_view *node = &view->nodes[view->by_name[i]];
+        if (node->awaits_founding) {
+            fprintf(file, "%s: %s\n", node->name, node->problem);
+            return;
+        }
+    }
+}
+
 void status_verdict_print(const struct screen *screen, const struct cluster_view *view) {
     print_state(screen, view);
     if (view->state == CLUSTER_UNREACHABLE) {
@@ -177,6 +188,7 @@ void status_verdict_print(const struct screen *screen, const struct cluster_view
         up += view->copies.members[i].serves && !view->nodes[i].has_lone_clock;
     fprintf(screen->file, "  %u of %u nodes serve\n", up, view->node_count);
     print_lone_clocks(screen->file, view);
+    print_unfounded(screen->file, view);
     if (view->unit == FAILS_HOST)
         status_hosts_print(screen, view);
     if (status_losses_print(screen->file, view))

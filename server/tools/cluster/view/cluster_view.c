@@ -125,6 +125,10 @@ static enum node_state own_state(struct node_view *node, const redisReply *info)
     node->has_lone_clock = node->problem[0] != 0;
     for (size_t i = 0; node->problem[0] == 0 && i < sizeof PROBLEMS / sizeof *PROBLEMS; i++)
         (void)info_text(info, PROBLEMS[i], node->problem, sizeof node->problem);
+    node->awaits_founding =
+        node->problem[0] == 0 &&
+        info_text(info, "founding_warning", node->problem, sizeof node->problem) &&
+        node->problem[0] != 0;
     if (node->problem[0] == 0 && node->is_short_of_memory)
         snprintf(node->problem, sizeof node->problem, "is short of memory, and refuses writes");
     if (!node->agrees || is_outvoted(info))

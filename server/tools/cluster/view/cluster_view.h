@@ -46,6 +46,7 @@ struct node_view {
     enum node_state state;
     char problem[512];   /* a sentence, or empty */
     bool has_lone_clock; /* and that is its problem */
+    bool awaits_founding; /* so it serves nothing, and that is its problem */
     bool answers;        /* the figures below are known */
     bool agrees;         /* the same members and partitions: what it says of them counts */
     bool is_short_of_memory, is_full_of_hints;
