@@ -73,6 +73,19 @@ static bool is_confirmed(const struct placed_request *request, uint32_t node) {
     return is;
 }
 
+/* It has kept its first disk, or says so, or has had the time to meet a member that is. */
+static bool is_marked(const struct placed_request *request, uint32_t node) {
+    const struct uptime *uptime = request->history->truth.uptime;
+    bool is = truth_data_lost_at(request->history, node) == 0 ||
+              uptime->nodes[node].marked_since < request->begun;
+    for (uint32_t other = 0; !is && other < request->history->scenario->cluster.node_count; other++)
+        is = uptime_has_settled(request->history,
+                                larger_of(uptime->nodes[other].marked_since,
+                                          uptime_well_since(uptime, node, node_set_of(other))),
+                                request->begun);
+    return is;
+}
+
 /* A member without the key cannot tell how far its partition's watermark has come. */
 static bool knows_floor_of_key(const struct placed_request *request, uint32_t node) {
     const struct scenario_cluster *cluster = &request->history->scenario->cluster;
@@ -102,6 +115,8 @@ bool empty_node_is_informed(const struct placed_request *request, uint32_t node,
     if (is_confirmed(request, node)) {
         if (!writes || knows_floor_of_key(request, node))
             return true;
+    } else if (!is_marked(request, node)) {
+        return false;
     } else if (request->history->newest_map > 1) {
         others = node_set_first(cluster->node_count);
     } else if (founds_balanced(cluster)) {

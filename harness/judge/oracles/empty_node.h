@@ -30,7 +30,7 @@ bool empty_node_may_have_to_learn(const struct history *history, uint32_t node);
  * copy may be lost answers with an error. */
 bool empty_node_is_in_sync(const struct placed_request *request, uint32_t node);
 /* A node serves a key once it has met a confirmed replica, or all replicas; all members if the
- * placement is balanced or the map has changed. */
+ * placement is balanced or the map has changed. If none is confirmed, one must be marked. */
 bool empty_node_is_informed(const struct placed_request *request, uint32_t node, bool writes);
 /* The secrets that seal contexts go with a lost disk. The key's replicas may have lost them too, so
  * the node has them again only once it is confirmed, or has met all members. */

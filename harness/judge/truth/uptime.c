@@ -10,7 +10,7 @@
 enum { START_SECONDS = 2 };
 
 static void forget_process(struct node_uptime *node) {
-    node->ready_since = node->informed_since = node->whole_since = UINT64_MAX;
+    node->ready_since = node->marked_since = node->informed_since = node->whole_since = UINT64_MAX;
 }
 
 struct uptime *uptime_create(const struct scenario *scenario) {

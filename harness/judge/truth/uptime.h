@@ -68,6 +68,7 @@ struct node_uptime {
     struct node_set welcomed_by, assured_by;
     /* What the node's process reports: */
     uint64_t ready_since;    /* it takes clients */
+    uint64_t marked_since;   /* it may found the cluster, or has met a member that may */
     uint64_t informed_since; /* it knows its write floor, and how the founders place keys */
     uint64_t whole_since;    /* no partition needs repair */
     uint64_t *synced_at;     /* by partition: when it last came in sync; 0: before the start */

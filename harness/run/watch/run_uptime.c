@@ -122,6 +122,7 @@ void run_watch_uptime(struct run *run, const struct watched_step *step) {
         note_fallbacks(run, &run->mark_log.items[i], now);
     }
     note_state(&record->ready_since, serves || record->ready_since != UINT64_MAX, now);
+    note_state(&record->marked_since, serves && node->identity.is_marked, now);
     note_state(&record->informed_since, serves && node->identity.is_valid, now);
     if (node_phase(node) == NODE_SERVING)
         truth_note_refilling(run->history, host);
