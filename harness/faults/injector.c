@@ -25,6 +25,7 @@ struct injector *injector_create(const struct scenario *scenario, struct world *
         injector->disk_of[i] = i;
         injector->stop_asked[i] = INSTANT_NEVER;
         injector->blank[i] = true;
+        injector->nodes[i].has_mark = i < scenario->cluster.founder_count;
         injector->nodes[i].has_old_program = scenario->cluster.nodes[i].old_program;
         injector->history->serves_since[i] = INSTANT_NEVER;
     }
@@ -140,6 +141,7 @@ void injector_watch(struct injector *injector) {
             injector_start(injector, i);
     }
     injector_give_up_lost_keys(injector);
+    injector_found_anew(injector);
     injector_empty_refused_disks(injector);
     injector_grade_nodes(injector);
     if (injector->mover != NULL && mover_is_busy(injector->mover) != injector->was_moving)
@@ -177,6 +179,8 @@ static void note_serving(struct injector *injector, uint32_t node, bool serves, 
 void injector_note_phase(struct injector *injector, uint32_t node, bool serves) {
     const struct node *running = *injector->nodes[node].running;
     injector_note_identity(injector, node);
+    injector_note_founding(injector, node, node_awaits_mark(running),
+                           node_is_durably_confirmed(running));
     if (serves) {
         injector->nodes[node].durable_map = running->map_durable;
         injector->nodes[node].last_map =

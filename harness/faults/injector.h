@@ -66,6 +66,10 @@ void injector_let_in(struct injector *injector, uint32_t node);
 void injector_note_phase(struct injector *injector, uint32_t node, bool serves);
 /* The same of a real node, with the version of its map. */
 void injector_note_report(struct injector *injector, uint32_t node, bool serves, uint64_t map);
+/* Whether the node waits for the founding mark, and whether it has used its own up. */
+void injector_note_founding(struct injector *injector, uint32_t node, bool awaits_mark,
+                            bool is_founded);
+bool injector_node_has_mark(const struct injector *injector, uint32_t node);
 /* The node has halted because its program is too old. The operator installs the new one. */
 void injector_note_outdated(struct injector *injector, uint32_t node);
 /* Gracefully, as an operator does once lost keys are given up. */

@@ -200,6 +200,7 @@ static void wipe_disk(struct injector *injector, const struct action *action, ui
     truth_note_wipe(injector->history, node, world_now(injector->world).nanoseconds);
     replica_samples_forget(injector->samples, node, world_now(injector->world));
     world_wipe_disk(injector->world, node);
+    injector->nodes[node].has_mark = false;
     injector->blank[node] = true;
 }
 
@@ -218,6 +219,7 @@ static void lose_machine(struct injector *injector, const struct action *action,
 static void copy_disk(struct injector *injector, const struct action *action, uint32_t node) {
     (void)action;
     world_snapshot_disk(injector->world, node);
+    injector->nodes[node].snapshot_has_mark = injector->nodes[node].has_mark;
 }
 
 static void roll_back_disk(struct injector *injector, const struct action *action, uint32_t node) {
@@ -226,6 +228,7 @@ static void roll_back_disk(struct injector *injector, const struct action *actio
                         world_now(injector->world).nanoseconds);
     injector->nodes[node].awaits_volume = false;
     world_rollback_disk(injector->world, node);
+    injector->nodes[node].has_mark = injector->nodes[node].snapshot_has_mark;
 }
 
 static void damage_disk(struct injector *injector, const struct action *action, uint32_t node) {

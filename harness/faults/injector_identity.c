@@ -63,6 +63,7 @@ void injector_prepare_start(struct injector *injector, uint32_t node, struct nod
     injector_give_secrets(injector, node, config);
     config->protocol_newest = injector->nodes[node].has_old_program ? PEER_PROTOCOL_OLDEST : 0;
     injector->nodes[node].was_outdated = false;
+    injector_give_mark(injector, node, config);
     if (injector->mover == NULL)
         return;
     impostor_end_foreigner(injector->impostor);

@@ -75,6 +75,7 @@ struct injector {
         bool has_old_program;         /* injector_programs.c */
         bool was_outdated;            /* that program has refused to run, and was replaced */
         bool awaits_volume;           /* Its disk is absent, and will return. */
+        bool has_mark, snapshot_has_mark, awaits_mark; /* injector_founding.c */
         bool gives_up;                /* injector_lost_keys.c; and since when it has waited: */
         struct instant waits_since;
         struct buffer description; /* of its losses, which the operator's acceptance carries */
@@ -85,6 +86,7 @@ struct injector {
     LIST_OF(struct known_identity) identities; /* that the cluster has had, the newest last */
     bool was_founded_again;                    /* so it refuses older disks */
     struct instant refusals_since;             /* when there was last no disk to empty */
+    struct instant unfounded_since;            /* when not all members last awaited a mark */
     LIST_OF(struct block) blocks;
     LIST_OF(struct action) holds; /* that have yet to be undone, the oldest first */
     uint64_t workload_end;
@@ -111,6 +113,10 @@ void injector_apply_among_others(struct injector *injector, const struct action 
 
 /* injector_effects.c: before each action. False when it must be left out. */
 bool injector_note_effect(struct injector *injector, const struct action *action);
+
+/* injector_founding.c */
+void injector_give_mark(struct injector *injector, uint32_t node, struct node_config *config);
+void injector_found_anew(struct injector *injector);
 
 /* injector_lost_keys.c */
 void injector_give_up_lost_keys(struct injector *injector);

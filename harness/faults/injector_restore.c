@@ -69,6 +69,7 @@ static void restore_node(struct injector *injector, uint32_t node) {
     injector->blank[node] = !kept->exists;
     injector->nodes[node].last_map = kept->exists ? kept->own_map : 0;
     world_restore_checkpoint(injector->world, node);
+    injector->nodes[node].has_mark = false;
     archivist_forget(injector->archivist, node);
 }
 

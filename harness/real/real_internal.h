@@ -27,7 +27,7 @@ enum { MILLISECOND = 1000000, REPORT_COUNTERS = 13, ADDRESS_SIZE = 24, SAID_SIZE
 /* From the last INFO of a node's present process. The zero value: there is none yet. */
 struct node_report {
     uint64_t asked_at;
-    bool serves, is_ready;
+    bool serves, is_ready, awaits_mark;
     uint64_t hints, members_down, out_of_sync, lost_ranges, losses, map, life, cluster_version;
     uint64_t counters[REPORT_COUNTERS];
 };

@@ -294,6 +294,17 @@ static void accept_loss(struct real *real, struct real_node *node) {
     tool_start(real, &real->loss_tool, &command);
 }
 
+static void found_anew(struct real *real, const struct real_node *node) {
+    struct command_line command;
+    char data[PATH_MAX];
+    bool has_succeeded;
+    if (real->loss_tool.process != 0 && !tool_has_ended(real, &real->loss_tool, &has_succeeded))
+        return;
+    daemon_path(node, ".data", data);
+    command_begin(&command, real, "serve", "--found", "--dir", data, NULL);
+    tool_start(real, &real->loss_tool, &command);
+}
+
 /* docs/runbook.md, "Data is corrupt": moves and hints wait until the operator gives them up. */
 void operator_note_waiting(struct real *real) {
     struct instant now = real_world_now(real);
@@ -301,6 +312,8 @@ void operator_note_waiting(struct real *real) {
         struct real_node *node = &real->nodes[i];
         if (node->report.losses > 0 && !injector_awaits_volume(real->run->injector))
             accept_loss(real, node);
+        if (node->report.awaits_mark && injector_node_has_mark(real->run->injector, i))
+            found_anew(real, node);
         if (node->report.lost_ranges == 0 || node->was_told_to_stop)
             node->lost_keys_since = now;
         if (!instant_reached(

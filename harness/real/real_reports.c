@@ -50,6 +50,7 @@ static void take_info(struct real_node *node, struct bytes info) {
         .asked_at = node->asked_at,
         .serves = bytes_equal(field_of(info, "loading"), bytes_of_text("0")),
         .is_ready = bytes_equal(field_of(info, "serves_clients"), bytes_of_text("yes")),
+        .awaits_mark = field_of(info, "founding_warning").size > 0,
         .hints = number_of(info, "hints_pending"),
         .members_down = number_of(info, "members_down"),
         .out_of_sync = number_of(info, "partitions_not_held"),

@@ -103,6 +103,9 @@ void real_truth_note_report(struct real_node *node) {
     uint64_t now = real_world_now(node->real).nanoseconds;
     injector_note_report(run->injector, node->index, report->serves && !node->was_told_to_stop,
                          report->map);
+    injector_note_founding(run->injector, node->index, report->awaits_mark,
+                           report->is_ready && report->out_of_sync == 0);
+    note_state(&record->marked_since, report->serves && !report->awaits_mark, now);
     note_state(&record->ready_since, report->serves || record->ready_since != UINT64_MAX, now);
     note_state(&record->informed_since, report->is_ready && report->out_of_sync == 0, now);
     note_state(&record->whole_since, report->serves && report->out_of_sync == 0, now);

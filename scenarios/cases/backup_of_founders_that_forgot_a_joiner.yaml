@@ -1,6 +1,7 @@
 # All founders start empty while the node that joined them is down with the last copy of a write.
 # No member that answers knows of that node, so the backup is neither without it nor marked.
 # backup.md names this limit. The cluster itself must still have the write in the end.
+# The nodes run release 0.9, which founds a cluster on empty disks.
 # proof: harness/faults/backup_copy.c
 # - has_forgotten_members(judging, history, span)
 # + false
@@ -12,6 +13,7 @@ cluster:
   founders: 2
   keyspace: {n: 3, r: 1, w: 2, sloppy: true, dw: 0}
   partitions: 4
+  node_settings: [{nodes: all, old_program: true}]
   request_timeout: 100ms
   gossip_interval: 50ms
   suspect_after: 200ms

@@ -1,5 +1,6 @@
 # All disks are wiped, and the nodes start with a map in which n1 is the only replica. A write that
 # n1 acknowledges then stands for one copy, so the rollback of its disk excuses the loss.
+# The nodes run release 0.9, which founds a cluster on empty disks.
 # proof: harness/judge/claims/claims_copies.c
 # - note_astray(claims, stored, changes);
 # + ;
@@ -12,6 +13,7 @@ cluster:
   founders: 1
   keyspace: {n: 2, r: 1, w: 2, sloppy: false, dw: 0}
   partitions: 4
+  node_settings: [{nodes: all, old_program: true}]
   gossip_interval: 150ms
   suspect_after: 300ms
   dead_after: 600ms

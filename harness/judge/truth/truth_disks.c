@@ -45,6 +45,8 @@ struct disk {
     bool starts_unaware; /* The disk has gone back since its node last started. */
     bool has_sound_floor;
     bool lacks_floor; /* It was emptied, and its node has since met only nodes with such disks. */
+    /* It was emptied, has no founding mark, and its node has met only nodes with such disks. */
+    bool lacks_past;
     bool is_warned;   /* a member has named a newer map, and the node knows of its loss */
     uint64_t started_at, saved_map, lost_map;
     LIST_OF(struct faulty_start) faulty;
@@ -101,7 +103,7 @@ static void replace(struct history *history, uint32_t node, bool is_old_copy, ui
     disk->is_old_copy = disk->has_gone_back = disk->starts_unaware = is_old_copy;
     disk->was_empty |= !is_old_copy;
     disk->has_sound_floor = false;
-    disk->lacks_floor = !is_old_copy;
+    disk->lacks_floor = disk->lacks_past = !is_old_copy;
     disk->replaced_at = now;
     disk->lost_map = disk->saved_map > disk->lost_map ? disk->saved_map : disk->lost_map;
 }
@@ -149,7 +151,17 @@ void truth_note_wipe(struct history *history, uint32_t node, uint64_t now) {
 void truth_note_restore(struct history *history, uint32_t node, uint64_t covers, uint64_t now) {
     truth_note_wipe(history, node, now);
     disk_of(history, node)->fate.spares = covers;
+    disk_of(history, node)->lacks_past = false;
     truth_note_acceptance(history, node, now);
+}
+
+void truth_note_mark(struct history *history, uint32_t node) {
+    disk_of(history, node)->lacks_past = false;
+}
+
+/* A node cannot tell what damage has taken. */
+bool truth_lacks_past(const struct history *history, uint32_t node) {
+    return disk_of(history, node)->lacks_past && !disk_of(history, node)->is_harmed;
 }
 
 void truth_note_rollback(struct history *history, uint32_t node, bool is_volume, uint64_t now) {
@@ -379,6 +391,8 @@ void truth_note_floor(struct history *history, const struct floor_seen *seen) {
     disk->is_warned |= !disk->has_gone_back && seen->map > disk->saved_map && seen->map > 1;
     disk->has_sound_floor |= teller->has_sound_floor && teller->started_at <= seen->opened_at;
     disk->lacks_floor &= teller->lacks_floor || teller->started_at > seen->opened_at;
+    disk->lacks_past &=
+        truth_lacks_past(history, seen->from) && teller->replaced_at < seen->opened_at;
     disk->has_gone_back |= !disk->has_sound_floor && truth_has_old_floor(history, seen->from);
 }
 

@@ -95,6 +95,10 @@ void truth_note_power_loss(struct history *history, uint32_t node, bool was_shut
 void truth_note_wipe(struct history *history, uint32_t node, uint64_t now);
 /* The disk has only a checkpoint left, with its copies of writes that were complete by `covers`. */
 void truth_note_restore(struct history *history, uint32_t node, uint64_t covers, uint64_t now);
+/* The node's disk has the founding mark, or its program needs none. */
+void truth_note_mark(struct history *history, uint32_t node);
+/* Whether the node's disk was emptied, and nothing has entitled it to serve since. */
+bool truth_lacks_past(const struct history *history, uint32_t node);
 /* `is_volume`: the node has run on another directory since it last had this disk. */
 void truth_note_rollback(struct history *history, uint32_t node, bool is_volume, uint64_t now);
 void truth_note_disk_settings(struct history *history, uint32_t node,

@@ -1,5 +1,6 @@
 # One node loses its disk and the other its manifest, so nobody remembers that the first had data.
 # No report of the loss can be demanded, although the emptied node is no replica at the end.
+# The nodes run release 0.9, which founds a cluster on empty disks.
 # proof: harness/judge/truth/truth_copies.c
 # - truth_passes_for_new(history, aware, first)
 # + false
@@ -38,6 +39,7 @@ cluster:
     table: 32KiB
     cache: 16KiB
   node_settings:
+    - {nodes: all, old_program: true}
     - {nodes: n2, clock: {offset: 10m}}
   reconnect_after: 70ms
   auto_commit_after: 650ms

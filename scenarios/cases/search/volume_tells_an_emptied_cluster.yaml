@@ -1,4 +1,5 @@
 # All nodes run without their volumes. A report has its cause when one of those returns.
+# The nodes run release 0.9, which founds a cluster on empty disks.
 # proof: harness/run/watch/run_loss_causes.c
 # - !node_set_includes(watch->together.items[i], look.members)
 # + true
@@ -31,6 +32,7 @@ cluster:
     block: 256
     cache: 0
   node_settings:
+    - {nodes: all, old_program: true}
     - {nodes: n2, rack: r1}
     - {nodes: n1, clock: {offset: 110s}}
   hedge_after: 95ms
