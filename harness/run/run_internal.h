@@ -141,6 +141,7 @@ struct run {
     struct plan_watch *plans; /* run_auto_commit.c; null: none yet */
     struct agreement_watch *agreement;
     struct run_backlogs *backlogs; /* null: backlogs are not watched */
+    struct founding_watch *founding;
     struct margin_watch *margins;
     struct loss_watch *losses;
     LIST_OF(void *) watcher_memory;

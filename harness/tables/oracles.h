@@ -34,6 +34,7 @@
     X(PLACEMENT, placement, CHECKED)             /* copies lie on distinct hosts, racks, ... */    \
     X(REMOVED_MEMBERS, removed_members, CHECKED) /* removed members never come back */             \
     X(ISOLATION, isolation, CHECKED)             /* no copy, no other cluster is linked */         \
+    X(FOUNDING, founding, CHECKED)               /* empty disks found no cluster unasked */        \
     X(VERSIONS, versions, CHECKED)               /* any node can go back until the raise */        \
     X(AVAILABILITY, availability, CHECKED)     /* while nothing is wrong, requests are answered */ \
     X(MARGINS, margins, CHECKED)               /* what `health` says may fail, may fail */         \

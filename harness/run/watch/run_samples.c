@@ -356,6 +356,8 @@ const char *run_missing_sample(const struct run *run, enum oracle oracle) {
         return unless(all[FIGURE_HINTS_DELIVERED] + run->has_moved, "delivered hint, and no move");
     case ORACLE_PROGRAMS:
         return unless(all[FIGURE_PROGRAM_COMMANDS], "command of a program");
+    case ORACLE_FOUNDING:
+        return unless(truth_last_loss(history), "lost disk");
     case ORACLE_AUTO_COMMIT:
         return unless(run->own_commits, "plan that the cluster commits by itself");
     case ORACLE_MAP_CHANGES:

@@ -185,7 +185,7 @@ FAILS_BY = {
     "collection": "*.patch", "versions": "*.patch", "agreement": "*.patch",
     "repeated_work": "repeated_work_test.c",
     "quorums": "*.patch", "write_floor": "*.patch", "map_changes": "*.patch",
-    "auto_commit": "*.patch",
+    "auto_commit": "*.patch", "founding": "*.patch",
     "ballots": "*.patch",
 }
 # What an oracle needs besides, to be named at all.
