@@ -33,6 +33,7 @@ class Templates(ClusterTest):
 
     def test_a_node_serves_by_the_packaged_file_of_the_last_release(self):
         nodes = self.enterContext(Cluster(self.directory, 1))
+        self.dunlin("serve", "--found", "--dir", nodes.data("n1"))
         nodes.launch("n1", "--config", str(HERE / "0.9/files/package.yaml"),
                      "--dir", nodes.data("n1"), "--listen", nodes.address,
                      "--listen-peers", f"127.0.0.1:{nodes.ports['n1'][1]}")
