@@ -21,9 +21,10 @@ bool founding_use_ticket(const struct server_config *config, const char *path,
     (void)snprintf(ticket, sizeof ticket, "%s" FOUNDING_TICKET, path);
     if (access(ticket, F_OK) != 0)
         return true;
-    if (!mark_file_set(config->directory, problem))
+    bool was_marked = mark_file_is_set(config->directory);
+    if (!was_marked && !mark_file_set(config->directory, problem))
         return false;
-    if ((unlink(ticket) == 0 && whole_file_sync_name(ticket)) ||
+    if ((unlink(ticket) == 0 && whole_file_sync_name(ticket)) || was_marked ||
         mark_file_remove(config->directory))
         return true;
     append_format(problem, "cannot write in %s: %s", config->directory, strerror(errno));

@@ -165,6 +165,7 @@ class Examples(HelpTest):
             self.serve(f"{line} --port {port}", port)
             self.servers.stop()
         self.shell(f"printf 'listen: {self.address}\\n' >etc/dunlin/n1.yaml")
+        self.shell("dunlin serve --config etc/dunlin/n1.yaml --found")
         for line in self.take("serve"):
             line = line.replace(":7000", f":{port}") + f" --listen-peers 127.0.0.1:{port + 1}"
             self.shell(line) if "--check" in line else self.serve(line, port)

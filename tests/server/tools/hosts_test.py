@@ -80,6 +80,7 @@ class Running(MachinesTest):
                    "--dir /var/lib/dunlin")
         for file in self.shop.glob("*.yaml"):
             file.write_text(file.read_text() + "partitions: 64\ntiming: {request_timeout: 20s}\n")
+        self.shell("dunlin serve --config h1-1.yaml --found")
         self.access = "--address 10.0.0.1:7000 --password-file admin.password"
 
     def test_a_dead_machine_with_most_of_the_nodes_is_removed_in_two_steps(self):

@@ -175,7 +175,7 @@ class IdentityTest(ClusterTest):
         cluster = self.filled(1, is_changed=False)
         clients, peers = cluster.ports["n2"] = free_ports(2)
         with open(f"{self.directory}/alone.yaml", "w") as file:
-            file.write("cluster: shop\npartitions: 16\n")
+            file.write("cluster: shop\npartitions: 16\nfounding: always\n")
         cluster.spawn("n2", DUNLIN, "serve", "--config", file.name, "--node", "n2",
                       "--dir", cluster.data("n2"), "--listen", f"127.0.0.1:{clients}",
                       "--listen-peers", f"127.0.0.1:{peers}")
@@ -188,7 +188,7 @@ class IdentityTest(ClusterTest):
         cluster = self.elsewhere(2)
         cluster.founders = []
         with open(f"{self.directory}/both.yaml", "w") as file:
-            file.write("members:\n")
+            file.write("founding: always\nmembers:\n")
             for name, (_, peers) in cluster.ports.items():
                 file.write(f"  - {{name: {name}, address: '127.0.0.1:{peers}'}}\n")
         for name, (clients, peers) in cluster.ports.items():

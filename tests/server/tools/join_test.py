@@ -116,6 +116,7 @@ class Joining(MachinesTest):
         self.edit(self.shop / "n1.yaml", "#listen_m", f"{with_long_timeouts(FEW_PARTITIONS)}#")
         self.access = "--address 10.0.0.1:7000 --password-file admin.password"
         self.install("n1")
+        self.shell("dunlin serve --config n1.yaml --found")
         self.shell("dunlin cluster health --wait 2m $A")
         with self.application("10.0.0.1") as client:
             client.ask("MSET", *range(200))

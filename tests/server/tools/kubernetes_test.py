@@ -1,6 +1,7 @@
 """The StatefulSet's own command line, and the commands of its page, as local processes."""
 import json
 import os
+import pathlib
 import re
 import shlex
 import unittest
@@ -53,6 +54,11 @@ class PodTest(ClusterTest):
             lines = re.findall(r"^kubectl exec dunlin-0 -- (.*)", page.read(), re.M)
         line = next(line for line in lines if words in line)
         return self.pods.execute(0, shlex.split(line, comments=True))
+
+    def found(self):
+        """Runs the command of `rollout --found`."""
+        script = pathlib.Path(MANIFEST).with_name("rollout").read_text()
+        self.pods.execute(0, re.search("dunlin serve --found.*", script)[0].split())
 
     def check(self):
         """All pods are one and the same cluster, which has every key. Then writes some more."""
@@ -116,16 +122,22 @@ class Founders(PodTest):
         self.pods.publish()
         self.check_alone(0)
         self.pods.start(2, 1)
+        self.check_alone(1)
+        self.found()
         self.check()
         for number, with_volume in (2, False), (0, True), (1, True):
             self.replace(number, with_volume=with_volume)
             self.check()
         self.lose_volume_of_pod_0_while_all_others_are_down()
         self.documented("cluster status")
+        self.replace(0, 1, 2, with_volume=True)
+        for number in 0, 1, 2:
+            self.check_alone(number)
 
     def test_a_pod_that_serves_is_not_ready_before_it_has_its_data(self):
         self.pods.settings["limits"] = {"repair_rate": "1KiB"}  # while there are requests
         self.pods.start(0, 1, 2)
+        self.found()
         self.check()
         self.pods.ask_all(0, [("SET", f"large{i}", os.urandom(8000)) for i in range(2000)])
         with self.pods.client(0) as first, self.pods.client(2) as last:
@@ -151,6 +163,7 @@ class Scaling(PodTest):
         self.pods.start(3)
         self.pods.await_log(3, "this node is no founder")
         self.pods.start(2, 1, 0)
+        self.found()
         self.scale_up(3)
         for number in 0, 3:
             self.replace(number, with_volume=True)
@@ -174,6 +187,7 @@ class Scaling(PodTest):
 
     def test_all_founders_with_empty_volumes_find_the_cluster_of_a_later_pod(self):
         self.pods.start(0, 1, 2)
+        self.found()
         self.check()
         self.scale_up(3)
         self.replace(0, 1, 2, with_volume=True)
@@ -195,6 +209,7 @@ class Tls(PodTest):
                                      "key": "../secret/dunlin.key", "authority": "../secret/ca.pem"}
         self.pods.variables["DUNLIN_TLS_AUTHORITY"] = "/etc/dunlin/secret/ca.pem"
         self.pods.start(0, 1, 2, 3)
+        self.found()
         for number in range(4):
             wait_until(lambda: self.pods.probe(number, "readinessProbe"), "all pods are ready")
         self.documented("cluster commit")
