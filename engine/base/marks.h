@@ -56,6 +56,7 @@
     X(STREAMING_BEGUN, "a node takes a map by which next replicas are being filled")               \
     X(JOINT_PHASE_BEGUN, "a node takes a map of the joint phase")                                  \
     X(KEYSPACES_CHANGING, "a node takes a map by which keyspaces change")                          \
+    X(LEFTOVER_HANDED_OVER, "a key that has moved away without this directory becomes a hint")     \
     X(LEFTOVERS_DROPPED, "a node starts with keys of partitions that it owns no more")             \
     X(STARTED_WHILE_STREAMING, "a node starts while next replicas are being filled")               \
     X(MOVE_ENDED, "a node takes a map by which no partition moves any more")                       \

@@ -78,6 +78,9 @@ static void run_slice(struct node *node, const struct task *task) {
     case TASK_HANDOFF:
         handoff_continue(node, member);
         break;
+    case TASK_LEFTOVER_HINTS:
+        leftover_hints_continue(node);
+        break;
     case TASK_ORPHAN_HINTS:
         orphan_hints_continue(node);
         break;

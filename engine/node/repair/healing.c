@@ -182,8 +182,7 @@ void healing_note_map_read(struct node *node) {
 bool healing_is_looking(const struct node *node) {
     const struct healing *healing = &node->repair->healing;
     return healing->awaits_members || healing->has_news || replica_scrub(node)->mismatch != 0 ||
-           replica_recount(node)->leftovers_wait ||
-           healing->changes != store_damage_changes(node->store) ||
+           replica_leftovers(node)->wait || healing->changes != store_damage_changes(node->store) ||
            (node->phase != NODE_RECOVERING && replica_loss(node)->has_news);
 }
 
@@ -261,6 +260,8 @@ void healing_resume_recount(struct node *node) {
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
         if (conversion_is_due(node) || filing_was_left(node, partition))
             recount_want(node, partition);
+        if (node->map > 1 && recount_is_due(node, (uint16_t)partition))
+            leftovers_note(node, (uint16_t)partition, filing_has_progress(node));
     }
     MARK_IF(node, replica_recount(node)->left < node->config.partition_count, RECOUNT_RESUMED);
     healing_kick(node);

@@ -30,6 +30,7 @@ void repair_init(struct node *node) {
     for (uint32_t i = 0; i < node->member_places; i++)
         repair->partners[i] = partner_create(i);
     orphan_hints_init(node);
+    leftover_hints_init(node);
     hint_transfer_init(&repair->transfer);
     healing_init(node);
 }
@@ -40,6 +41,7 @@ void repair_deinit(struct node *node) {
     memory_release(node->repair->partners);
     buffer_deinit(&node->repair->losses.accepted);
     orphan_hints_deinit(&node->repair->orphans);
+    leftover_hints_deinit(&node->repair->leftover_hints);
     hint_transfer_deinit(&node->repair->transfer);
 }
 

@@ -2,6 +2,7 @@
  *
  *     handoff.h        hints kept for a member that was away are delivered
  *     orphan_hints.h   those for a member that was removed go to the present owners
+ *     leftover_hints.h keys that have moved away without this directory go there too
  *     hint_transfer.h  a leaving node copies them to a member with room, if a disk is full
  *     anti_entropy.h   two replicas compare their trees and merge what differs
  *     filling.h        how far a node has come that gets whole partitions
@@ -18,6 +19,7 @@
 #include "engine/node/repair/handoff.h"
 #include "engine/node/repair/healing.h"
 #include "engine/node/repair/hints/hint_transfer.h"
+#include "engine/node/repair/hints/leftover_hints.h"
 #include "engine/node/repair/hints/orphan_hints.h"
 #include "engine/node/repair/losses.h"
 #include "engine/node/repair/session_progress.h"
@@ -33,6 +35,7 @@ struct partner {
 struct repair {
     struct partner **partners; /* by member; the one at self is unused, null: it has gone */
     struct orphan_hints orphans;
+    struct leftover_hints leftover_hints;
     struct hint_transfer transfer;
     struct healing healing;
     struct losses losses;

@@ -45,6 +45,10 @@ bool filing_was_left(const struct node *node, uint32_t partition) {
     return (progress->left.data[partition / 8] >> partition % 8 & 1) != 0;
 }
 
+bool filing_has_progress(const struct node *node) {
+    return node->replica->filing.left.size > 0 && node->replica->filing.map == node->map;
+}
+
 /* The log has the record behind the corrections that it speaks of. */
 static void stage(struct node *node) {
     const struct filing_progress *progress = &node->replica->filing;
@@ -58,15 +62,15 @@ static void stage(struct node *node) {
     buffer_deinit(&value);
 }
 
+/* Progress goes to the disk with each new map, because it releases the leftovers (leftovers.h). */
 static void stage_progress(struct node *node) {
     struct filing_progress *progress = &node->replica->filing;
-    if (instant_before(node->now, progress->saves_at))
+    bool has_new_map = progress->map != node->map;
+    if (!has_new_map && instant_before(node->now, progress->saves_at))
         return;
-    bool has_just_begun = progress->saves_at.nanoseconds == 0;
     progress->saves_at = instant_after(node->now, duration_of_seconds(SAVE_EVERY_SECONDS));
     struct bytes left = bytes_of(node->replica->recount.wanted, bitmap_size(node));
-    if (has_just_begun ||
-        (progress->map == node->map && bytes_equal(left, buffer_bytes(&progress->left))))
+    if (!has_new_map && bytes_equal(left, buffer_bytes(&progress->left)))
         return;
     progress->map = node->map;
     buffer_clear(&progress->left);
@@ -74,9 +78,11 @@ static void stage_progress(struct node *node) {
     stage(node);
 }
 
-/* A restart forgets the leftovers that wait, and only another recount finds them. */
+/* A restart forgets the leftovers that wait, and only another recount finds them. The next process
+ * takes progress to say that all leftovers are released. */
 void filing_stage(struct node *node) {
-    if (node->map == 1 || filing_is_done(node) || node->replica->recount.leftovers_wait)
+    const struct leftovers *leftovers = &node->replica->leftovers;
+    if (node->map == 1 || filing_is_done(node) || leftovers->wait || leftovers->suspected > 0)
         return;
     if (node->replica->recount.left > 0) {
         stage_progress(node);

@@ -28,6 +28,8 @@ void filing_load(struct node *node, struct bytes saved);
 bool filing_is_done(const struct node *node);
 /* At the start: whether the last process may have left the partition out of order. */
 bool filing_was_left(const struct node *node, uint32_t partition);
+/* At the start: whether the last process has saved progress under the present map. */
+bool filing_has_progress(const struct node *node);
 /* Notes the progress, and the end. */
 void filing_stage(struct node *node);
 

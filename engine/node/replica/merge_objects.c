@@ -104,6 +104,22 @@ static bool awaits_scrub(struct node *node, const struct merge *merge, const str
            scrub_awaits_leaf(node, place->partition, place->leaf, merge->waiter);
 }
 
+static bool delivers_hint(const struct replica_write *write) {
+    return write->target == 0 &&
+           (write->changes_hands || (write->origin.kind == ORIGIN_PEER &&
+                                     number_kind(write->origin.number) == NUMBER_HANDOFF));
+}
+
+static enum merge_wait find_wait(struct node *node, const struct merge *merge,
+                                 const struct object *local) {
+    if (awaits_scrub(node, merge, local))
+        return MERGE_AWAITS_SCRUB;
+    bool sets_aside =
+        delivers_hint(merge->write) &&
+        set_aside_hint(node, &merge->place, merge->write->key, merge->received, local);
+    return sets_aside ? MERGE_AWAITS_SET_ASIDE : MERGE_GOES_ON;
+}
+
 /* The general case. Where the new object supersedes the old one, the bytes that came are kept. */
 static enum peer_status join_objects(struct node *node, struct merge *merge, struct object *local) {
     struct object *received = merge->received;
@@ -120,8 +136,9 @@ static enum peer_status join_objects(struct node *node, struct merge *merge, str
     MARK_IF(node, merge->newer.value != 0, WRITE_MEETS_NEWER);
     if (merge->write->target == 0) {
         mark_discarded(node, merge, local);
-        set_aside_if_overruled(node, merge->write->key, received, local,
-                               horizon_known(node, &merge->place));
+        if (!delivers_hint(merge->write))
+            set_aside_if_overruled(node, merge->write->key, received, local,
+                                   horizon_known(node, &merge->place));
         object_drop_superseded(received, local, horizon_known(node, &merge->place));
         horizon_fold(node, local);
     }
@@ -225,8 +242,8 @@ enum peer_status merge_objects(struct node *node, struct merge *merge) {
     if (may_outvote(node, merge))
         set_aside_if_outvoted(node, merge->write->key, &local, merge->received);
     if (!is_replacement(node, merge, &local) || lacks_own_write(node, merge)) {
-        merge->awaits_scrub = awaits_scrub(node, merge, &local);
-        return merge->awaits_scrub ? PEER_BUSY : join_objects(node, merge, &local);
+        merge->wait = find_wait(node, merge, &local);
+        return merge->wait != MERGE_GOES_ON ? PEER_BUSY : join_objects(node, merge, &local);
     }
     merge->changed = true;
     merge->value = merge->write->object;

@@ -8,6 +8,8 @@
 
 #include "engine/node/replica/replica_state.h"
 
+enum merge_wait { MERGE_GOES_ON, MERGE_AWAITS_SCRUB, MERGE_AWAITS_SET_ASIDE };
+
 /* What a merge found and made. */
 struct merge {
     const struct replica_write *write;
@@ -29,7 +31,7 @@ struct merge {
     bool may_lack_later;     /* what was found is older than a value that the disk has lost */
     struct timestamp ballot; /* of the round whose object was merged, or 0 */
     uint64_t waiter;
-    bool awaits_scrub;
+    uint8_t wait; /* enum merge_wait */
 };
 
 /* Merges `received` with `old`. */

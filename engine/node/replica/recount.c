@@ -88,27 +88,7 @@ static void begin_recount(struct node *node) {
     buffer_deinit(&prefix);
 }
 
-static bool trusts_map(const struct node *node) {
-    return replica_may(node, DUTY_DROP, 0, NULL);
-}
-
-bool recount_ask_to_remove(struct node *node) {
-    if (trusts_map(node))
-        return true;
-    node->replica->recount.leftovers_wait = true;
-    module_wake(node, MODULE_DAMAGE);
-    return false;
-}
-
-bool recount_take_leftovers(struct node *node) {
-    if (!node->replica->recount.leftovers_wait || !trusts_map(node))
-        return false;
-    node->replica->recount.leftovers_wait = false;
-    return true;
-}
-
-/* Other keys of the partition are this node's, and this one was. Where a map says who owns what,
- * the next owners had it before that changed. */
+/* Other keys of the partition are this node's, and this one was. */
 static bool is_left_over(const struct node *node, struct bytes key) {
     return node->map > 1 && !placement_of(node, key).self_is_owner;
 }
@@ -184,7 +164,7 @@ static enum store_status count_entry(struct node *node, const struct store_entry
         entry_key_decode(buffer_bytes(&counted), &key) && object_decode(entry->value, &object);
     if (!is_sound)
         replica_note_unreadable(node, entry->value);
-    else if (is_left_over(node, key.key) && recount_ask_to_remove(node))
+    else if (is_left_over(node, key.key) && leftovers_ask_to_remove(node, recount->partition))
         status = clear_away(node, buffer_bytes(&counted), key.key, &object);
     else if (!live_scan_is_noted(&recount->scan, buffer_bytes(&counted)))
         status =
@@ -297,6 +277,7 @@ static void end_recount(struct node *node) {
     recount->wanted[at / 8] = (uint8_t)(recount->wanted[at / 8] & ~(1u << at % 8));
     recount->left--;
     recount->done++;
+    leftovers_note_count(node, recount->partition);
     stop_recount(node);
     if (recount->left > 0)
         return;

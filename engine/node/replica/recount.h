@@ -40,7 +40,6 @@ struct recount {
     /* A key moves between trees in two writes. If only one may have been made, or an earlier
      * release made the trees, then digests that differ show no loss. */
     bool digests_may_differ;
-    bool leftovers_wait; /* They are looked at again once the node is confirmed. */
 };
 
 static inline bool recount_is_wanted(const struct recount *recount, uint32_t partition) {
@@ -57,11 +56,6 @@ bool recount_is_due(const struct node *node, uint16_t partition);
 /* Whether the node relies on the partition's GC watermark, and a count that is due gives that up
  * if it misses keys. That holds whatever the reason for the count is. */
 bool recount_guards_watermark(const struct node *node, uint16_t partition);
-/* Asks whether keys that the map gives to others may be removed now. An unconfirmed node may have
- * lost its map, and go by one in which it did not own them yet. It notes that they have to wait. */
-MUST_USE bool recount_ask_to_remove(struct node *node);
-/* True once, when such keys have waited and the node is confirmed. */
-MUST_USE bool recount_take_leftovers(struct node *node);
 /* A batch was written to the store. */
 void recount_note_write(struct node *node, const struct store_batch *batch);
 /* The next slice, when something is left. STORE_NEED_BLOCK: NUMBER_RECOUNT is woken when it can go

@@ -18,6 +18,10 @@ const struct hints *replica_hints(const struct node *node) {
     return &node->replica->hints;
 }
 
+const struct leftovers *replica_leftovers(const struct node *node) {
+    return &node->replica->leftovers;
+}
+
 const struct recount *replica_recount(const struct node *node) {
     return &node->replica->recount;
 }

@@ -18,6 +18,7 @@ const struct holes *replica_holes(const struct node *node);
 const struct loss_state *replica_loss(const struct node *node);
 const struct hints *replica_hints(const struct node *node);
 const struct recount *replica_recount(const struct node *node);
+const struct leftovers *replica_leftovers(const struct node *node);
 const struct scrub *replica_scrub(const struct node *node);
 const struct set_aside *replica_set_aside(const struct node *node);
 const struct records *replica_records(const struct node *node);

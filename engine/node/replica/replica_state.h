@@ -77,6 +77,7 @@ struct replica {
     struct removal_front removal_front;
     struct hint_shedding hint_shedding;
     struct recount recount;
+    struct leftovers leftovers;
     struct scrub scrub;
     struct conversion conversion;
     uint64_t unreadable; /* how often this process has met a stored object that it cannot decode */

@@ -1,8 +1,8 @@
 # n6 lost its cluster map with the end of its log, and went by the one with which it had joined.
 # It dropped a partition that it did not own in that map, and with it the last copy of a write.
-# proof: engine/node/replica/recount.c
-# - if (trusts_map(node))
-# + if (true)
+# proof: engine/node/replica/leftovers.c
+# - if (!leftovers_are_released(node, partition))
+# + if (true) return true; else if (true)
 name: lost_map_drops_a_partition
 seed_offset: 32588
 cluster:

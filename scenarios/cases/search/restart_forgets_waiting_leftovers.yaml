@@ -1,8 +1,8 @@
 # A restored node keeps keys that have moved away until a peer confirms its map, and restarts
 # meanwhile. It must still remove them.
 # proof: engine/node/replica/filing.c
-# - filing_is_done(node) || node->replica->recount.leftovers_wait)
-# + filing_is_done(node))
+# - filing_is_done(node) || leftovers->wait || leftovers->suspected > 0)
+# + filing_is_done(node) || leftovers == NULL)
 name: restart_forgets_waiting_leftovers
 seed_offset: 14
 duration: 1210ms

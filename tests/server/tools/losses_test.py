@@ -2,6 +2,7 @@
 import glob
 import json
 import os
+import re
 import shutil
 import subprocess
 import unittest
@@ -275,6 +276,72 @@ class LossesTest(ClusterTest):
         self.nodes.start()
         self.await_health()
         wait_until(lambda: self.total("values_set_aside") == 0, "their time is over")
+
+    def grow(self, *names):
+        for name in names:
+            self.nodes.configure(name, QUICK_GC)
+            self.nodes.serve(name, "--join", self.nodes.address)
+            self.nodes.await_log(name, "is planned as a new member")
+        self.dunlin("cluster", "commit", "--wait", *self.at)
+        self.await_health()
+
+    def keys_on(self, directory):
+        return set(re.findall(r"(?:key|cas):\d+", self.dunlin("store", "dump", directory)))
+
+    def set_aside(self):
+        return set(re.findall(r"(?:key|cas):\d+", self.dunlin("backup", "set-aside", *self.at)))
+
+    def accept_the_loss_of_a_volume(self, settings=""):
+        """Returns the keys of n2's volume."""
+        keyspaces = KEYSPACES.replace("n: 2, r: 1, w: 2", "n: 1, r: 1, w: 1")
+        self.begin(3, keyspaces + QUICK_GC + settings)
+        wait_until(lambda: ask_all(self.nodes.port, [("SET", key, "v") for key in KEYS + LOCKS]),
+                   "the keys are written")
+        self.nodes.stop()
+        os.rename(self.nodes.data("n2"), self.nodes.data("n2") + ".volume")
+        shutil.rmtree(self.nodes.data("n3"))
+        self.nodes.start()
+        self.await_health()
+        wait_until(lambda: self.total("partitions_with_losses") > 0, "the loss is reported")
+        self.dunlin("cluster", "accept-loss", "--yes", *self.at)
+        return self.keys_on(self.nodes.data("n2") + ".volume")
+
+    def test_a_volume_that_returns_after_a_move_hands_its_keys_over(self):
+        keys = self.accept_the_loss_of_a_volume("limits: {hints: 1KiB}\n")
+        self.grow("n4", "n5")
+        self.dunlin("cluster", "health", "--wait", "60s", *self.at)
+        self.assertEqual(self.total("hints_stored"), 0, "an ordinary move needs no hints")
+        self.mount("n2")
+        wait_until(lambda: self.values(keys - self.set_aside()) <= {b"v"}, "no key is missing")
+        self.dunlin("backup", "set-aside", "--restore", *self.at)
+        self.assertEqual(self.values(keys), {b"v"})
+        wait_until(lambda: self.total("hints_pending") == 0, "all hints are delivered")
+        self.nodes.stop("n2")
+        self.assertTrue(keys - self.keys_on(self.nodes.data("n2")), "it drops what has moved")
+
+    def test_keys_that_have_moved_are_set_aside_beyond_the_limit_and_stay_deleted(self):
+        keys = self.accept_the_loss_of_a_volume("limits: {set_aside: 1}\n")
+        self.grow("n4", "n5")
+        wait_until(lambda: ask_all(self.nodes.port, [("SET", "x", 1), ("DEL", "x")]), "a delete")
+        wait_until(lambda: self.total("tombstones_removed") > 0, "the watermark has risen")
+        moved = {key for key in keys if "n2" not in self.dunlin("copies", key, *self.at)}
+        lost = {key for key in moved if self.values([key]) == {None}}
+        self.assertGreater(len(lost), 5)
+        self.mount("n2")
+        wait_until(lambda: lost <= self.set_aside(), "they are set aside")
+        self.assertEqual(self.values(lost), {None})
+
+    def test_the_volume_of_a_removed_node_keeps_its_keys(self):
+        keys = self.accept_the_loss_of_a_volume()
+        self.dunlin("cluster", "remove", "n2", "--now", "--wait", *self.at)
+        self.nodes.exit_code("n2")
+        shutil.rmtree(self.nodes.data("n2"))
+        os.rename(self.nodes.data("n2") + ".volume", self.nodes.data("n2"))
+        for _ in range(2):
+            self.nodes.launch("n2")
+            self.nodes.exit_code("n2")
+            self.assertEqual(self.keys_on(self.nodes.data("n2")), keys)
+        self.assertIn("its directory keeps them", self.nodes.log("n2"))
 
     def swap_directories(self, name):
         """Restarts all nodes, so that the others must remember on their disks what they saw."""

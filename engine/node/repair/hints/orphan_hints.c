@@ -110,7 +110,9 @@ static enum store_status pass_on(struct node *node, struct orphan_hints *orphans
 static void finish(struct node *node) {
     (void)hints_uncount_all(node, node->self);
     orphan_hints_restart(&node->repair->orphans);
-    narrate(node, NOTE_INFO, "has passed its hints for removed members on to the present replicas");
+    /* A large hand-over of leftovers takes many passes. */
+    if (!replica_leftovers(node)->wait)
+        narrate(node, NOTE_INFO, "has passed its orphan hints on to the present replicas");
     for (uint32_t member = 0; members_next(node, &member); member++) {
         if (!is_self(node, member))
             handoff_kick(node, member);

@@ -1,5 +1,5 @@
 /* orphan_hints: passes on the hints that this node keeps for members that have been removed,
- * and those that a leaving node has transferred here (hint_transfer.h).
+ * those that a leaving node has transferred here (hint_transfer.h), and those of leftover_hints.h.
  *
  *     hint for a removed member --> a hint for each owner of its key --> removed here
  *

@@ -17,7 +17,7 @@ void map_doubt_review(struct node *node) {
     bool doubts = loss->holes.doubts_map;
     if (!doubts && loss->holes.was_confirmed)
         return;
-    bool is_settled = node->moving.phase == MOVING_JOINT && !node->replica->recount.leftovers_wait;
+    bool is_settled = node->moving.phase == MOVING_JOINT && !node->replica->leftovers.wait;
     for (uint32_t member = 0; members_next(node, &member); member++) {
         if (is_self(node, member) || !write_floor_is_heard(node, member))
             continue;
@@ -29,6 +29,6 @@ void map_doubt_review(struct node *node) {
 }
 
 bool map_doubt_needs_operator(const struct node *node) {
-    return node->replica->loss.holes.doubts_map && node->replica->recount.leftovers_wait &&
+    return node->replica->loss.holes.doubts_map && node->replica->leftovers.wait &&
            write_floor_has_heard_all(node);
 }

@@ -52,14 +52,13 @@ void set_aside_save(struct node *node) {
     buffer_deinit(&body);
 }
 
-static void keep(struct node *node, struct bytes key, const struct object *object) {
+static void keep(struct node *node, struct bytes key, const struct object *object, uint64_t limit) {
     struct set_aside *aside = &node->replica->set_aside;
     struct buffer entry = {0};
     buffer_put_u64(&entry, node->wall.milliseconds);
     buffer_put_bytes(&entry, key);
     object_encode(object, &entry);
-    if (entry.size > STORE_VALUE_MAX ||
-        aside->bytes + entry.size > node->config.set_aside_bytes_max) {
+    if (entry.size > STORE_VALUE_MAX || aside->bytes + entry.size > limit) {
         aside->dropped++;
     } else {
         MARK(node, VALUE_SET_ASIDE, .key = key);
@@ -76,16 +75,50 @@ static void keep(struct node *node, struct bytes key, const struct object *objec
 void set_aside_if_overruled(struct node *node, struct bytes key, const struct object *object,
                             const struct object *other, struct timestamp known) {
     if (expiry_would_drop_live(node, object, other, known))
-        keep(node, key, object);
+        keep(node, key, object, node->config.set_aside_bytes_max);
+}
+
+static bool is_outvoted(const struct object *object, const struct object *other) {
+    struct timestamp none = {0};
+    return object_live_count(object) > 0 &&
+           timestamp_is_later(object_latest(other), object_latest(object)) &&
+           timestamp_is_later(revision_of(object, none), revision_of(other, none));
 }
 
 void set_aside_if_outvoted(struct node *node, struct bytes key, const struct object *own,
                            const struct object *other) {
-    struct timestamp none = {0};
-    if (object_live_count(own) > 0 &&
-        timestamp_is_later(object_latest(other), object_latest(own)) &&
-        timestamp_is_later(revision_of(own, none), revision_of(other, none)))
-        keep(node, key, own);
+    if (is_outvoted(own, other))
+        keep(node, key, own, node->config.set_aside_bytes_max);
+}
+
+/* While the store takes no entry, further values wait where they are, and not in memory. */
+static void keep_last_copy(struct node *node, struct bytes key, const struct object *object) {
+    struct set_aside *aside = &node->replica->set_aside;
+    uint64_t digest = object_digest(object, key);
+    if (aside->waiting.size > 0 || aside->last_copy == digest)
+        return;
+    aside->last_copy = digest;
+    keep(node, key, object, node->config.set_aside_bytes_max == 0 ? 0 : UINT64_MAX);
+}
+
+bool set_aside_hint(struct node *node, const struct placement *place, struct bytes key,
+                    const struct object *hint, const struct object *own) {
+    if (!expiry_would_drop_live(node, hint, own, horizon_known(node, place)) &&
+        !(keyspace_is_ever_linearizable(place->keyspace) && is_outvoted(hint, own)))
+        return false;
+    keep_last_copy(node, key, hint);
+    return node->replica->set_aside.waiting.size > 0;
+}
+
+enum store_status set_aside_leftover(struct node *node, struct bytes key, struct bytes encoded) {
+    const struct buffer *waiting = &node->replica->set_aside.waiting;
+    struct object object;
+    if (waiting->size > 0)
+        return STORE_BUSY;
+    if (object_decode(encoded, &object) && object_live_count(&object) > 0)
+        keep_last_copy(node, key, &object);
+    set_aside_store(node);
+    return waiting->size > 0 ? STORE_BUSY : STORE_OK;
 }
 
 void set_aside_store(struct node *node) {

@@ -8,8 +8,8 @@
  *     'm' '~' number u64, big-endian  ->  time u64, key bytes, object
  *
  * An entry goes after timing.set_aside_for. Beyond limits.set_aside, further values are only
- * counted. `dunlin backup set-aside` lists the entries, and writes them again or drops them. A
- * flush drops them too.
+ * counted, except those of hints and leftovers. `dunlin backup set-aside` lists the entries, and
+ * writes them again or drops them. A flush drops them too.
  *
  *     set_aside_if_overruled(node, key, &received, &local, known);
  *     object_drop_superseded(&received, &local, known);
@@ -22,12 +22,14 @@
 #include "engine/store/store.h"
 
 struct node;
+struct placement;
 
 struct set_aside {
     uint64_t first, next;  /* The entries have the numbers from `first` to before `next`. */
     uint64_t bytes;        /* Size of all entries, including those not yet stored. */
     struct buffer waiting; /* The store has yet to take these, each with its length before it. */
     uint64_t dropped;      /* Number of values that have found no room since the start. */
+    uint64_t last_copy;    /* The digest of the last hint or leftover that was kept. */
     struct buffer filters; /* of the drops that are under way, each with its length before it */
     uint64_t filter_until; /* The filters have yet to see the entries below this number. */
     struct task task;
@@ -42,6 +44,13 @@ void set_aside_if_overruled(struct node *node, struct bytes key, const struct ob
  * the key again at a later ballot. */
 void set_aside_if_outvoted(struct node *node, struct bytes key, const struct object *own,
                            const struct object *other);
+/* Both for a hint, which may be a last copy, and goes when it is answered. So it is kept beyond the
+ * limit. True: call set_aside_store(), and ask again before the answer. */
+MUST_USE bool set_aside_hint(struct node *node, const struct placement *place, struct bytes key,
+                             const struct object *hint, const struct object *own);
+/* Stores a leftover (leftovers.h), also beyond the limit. After STORE_BUSY, ask again. */
+MUST_USE enum store_status set_aside_leftover(struct node *node, struct bytes key,
+                                              struct bytes encoded);
 /* Drops the entries whose keys match one of the patterns. Each has its length before it. */
 void set_aside_drop(struct node *node, struct bytes patterns);
 /* The same for a flush of some databases, on all members within reach. */
