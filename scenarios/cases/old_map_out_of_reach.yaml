@@ -1,9 +1,8 @@
 # n2 is put back to before a move, and reaches nobody. With w: 1 it acknowledges writes for
-# partitions that have moved away, and drops them when it hears so. docs/guarantees.md names this
-# limit, so the run reports these losses as excused.
-# proof: harness/judge/claims/claims_copies.c
-# - note_astray(claims, stored, changes);
-# + ;
+# partitions that have moved away. It must hand them over when it hears so.
+# proof: engine/node/holdings.c
+# - leftovers_note(node, partition, has_taken_part && !missed);
+# + leftovers_note(node, partition, has_taken_part || true);
 name: old_map_out_of_reach
 duration: 9s
 converge_within: 100s
@@ -36,11 +35,9 @@ operations:
   - {at: 5560ms, client: a1, node: n2, set: k13}
   - {at: 5600ms, client: a1, node: n2, set: k14}
   - {at: 5640ms, client: a1, node: n2, set: k15}
-expect: {activity: off}
+expect: {activity: off, durability: checked, marks: [leftover_handed_over]}
 faults:
   - {at: 300ms, kind: disk_snapshot, nodes: n2, for: 50ms}
   - {at: 1s, kind: join, nodes: n3}
   - {at: 4900ms, kind: partition, groups: [n2, "n1 n3"], for: 1s}
   - {at: 5s, kind: disk_rollback, nodes: n2, for: 50ms}
-reaches:
-  - {figure: writes_lost_excused, at_least: 1}

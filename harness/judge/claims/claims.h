@@ -105,6 +105,7 @@ void claims_entry(struct claims *claims, uint32_t node, struct bytes name, struc
                   uint64_t sequence);
 void claims_advance(struct claims *claims, uint32_t node, uint64_t written, uint64_t durable);
 void claims_partition_dropped(struct claims *claims, uint32_t node, uint32_t partition);
+void claims_set_aside(struct claims *claims, struct bytes name);
 
 /* --- what nodes say */
 

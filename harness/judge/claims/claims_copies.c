@@ -174,6 +174,12 @@ void claims_partition_dropped(struct claims *claims, uint32_t node, uint32_t par
         give_away(claims, key - 1, ledger_copy(ledger, key - 1, node, AS_DATA));
 }
 
+void claims_set_aside(struct claims *claims, struct bytes name) {
+    uint32_t key;
+    if (ledger_find_key(&claims->ledger, name, &key))
+        claims->ledger.keys[key].was_set_aside = true;
+}
+
 void claims_advance(struct claims *claims, uint32_t node, uint64_t written, uint64_t durable) {
     ledger_advance(&claims->ledger, node, written, durable);
     evidence_note_sync(claims, node, durable);

@@ -246,6 +246,40 @@ static void report_given_away(struct claims *claims, const struct copy *copy,
     claims_fail(claims, ORACLE_HANDOVER);
 }
 
+/* A disk that was away has brought the version back, and no other store has it or has refused it.
+ * Whatever excused its loss meanwhile does not let the node drop it. */
+static bool is_last_returned_copy(const struct claims *claims, const struct copy *copy,
+                                  const struct held_sibling *sibling, const struct roles *roles) {
+    const struct version *version = sibling->version;
+    const struct ledger_key *key = &claims->ledger.keys[version->key];
+    if (copy->target != AS_DATA || node_set_has(roles->owners, copy->node) ||
+        !version_has(version, copy->node, COPY_LOST) || version->promised_copies == 0 ||
+        version_has_ended(version) || !ledger_is_current(&claims->ledger, version))
+        return false;
+    struct node_set holders = version_nodes(version, DATA_STORED);
+    if (key->was_set_aside || !node_set_is_empty(version_nodes(version, COPY_DISCARDED)) ||
+        node_set_meets(node_set_minus(holders, version_nodes(version, COPY_LOST)), roles->owners))
+        return false;
+    for (uint32_t i = 0; i < key->copies.count; i++) {
+        const struct copy *other = &key->copies.items[i];
+        if (other != copy && (other->is_doubtful || copy_knows(other, sibling)))
+            return false;
+    }
+    return true;
+}
+
+static void report_last_copy(struct claims *claims, const struct copy *copy,
+                             const struct version *version) {
+    struct falsehood *falsehood = claims_refute(claims, ORACLE_HANDOVER, copy->node, version);
+    if (falsehood == NULL)
+        return;
+    append_format(&falsehood->claim, "drops its keys of partition %u as handed over",
+                  claims->ledger.keys[version->key].partition);
+    text_append(&falsehood->truth, "its disk has brought back the last copy of ");
+    claims_append_version(claims, version, &falsehood->truth);
+    claims_fail(claims, ORACLE_HANDOVER);
+}
+
 void claims_check_given_away(struct claims *claims, uint32_t key, const struct copy *copy) {
     struct roles roles;
     if (copy->is_doubtful || !claims_roles(claims, copy->node, key, &roles))
@@ -255,6 +289,8 @@ void claims_check_given_away(struct claims *claims, uint32_t key, const struct c
                                     : node_set_first(claims->ledger.node_count);
     for (uint32_t i = 0; i < copy->siblings.count; i++) {
         const struct version *version = copy->siblings.items[i].version;
+        if (is_last_returned_copy(claims, copy, &copy->siblings.items[i], &roles))
+            report_last_copy(claims, copy, version);
         /* What a receiver discards below its `known` is the concern of the watermark's oracle. */
         if (!ledger_is_current(&claims->ledger, version) || version->is_excused ||
             node_set_meets(version_nodes(version, COPY_DISCARDED), receivers) ||

@@ -142,6 +142,7 @@ struct loss_cause {
 
 struct ledger_key {
     bool was_transferred;    /* some node has stored a hint of the key that a leaving node sent */
+    bool was_set_aside;      /* some node keeps a value of the key for the operator */
     struct bytes name, text; /* the full key, and what reports call it */
     uint32_t partition;
     uint32_t next; /* the next key of the same partition, plus one */

@@ -93,6 +93,8 @@ static void take_change(struct claims *claims, uint32_t host, const struct mark_
         claims_entry(claims, host, hit->key, hit->value, hit->number);
     else if (hit->mark == MARK_PARTITION_DROPPED)
         claims_partition_dropped(claims, host, hit->partition);
+    else if (hit->mark == MARK_VALUE_SET_ASIDE)
+        claims_set_aside(claims, hit->key);
     else if (hit->mark == MARK_VALUE_DISCARDED_AS_DELETED)
         claims_discarded(claims, host, hit->key, dot_of(hit));
 }

@@ -12,7 +12,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[3]
 NEEDED_BY = {
     "copies_destroyed": "copies_of_the_time",
     "power_loss": "killed_before_its_sync",
-    "faulty_node": "old_map_out_of_reach",
+    "faulty_node": "old_disks_write_below_the_floor",
     "read_misses_lost_copy": "old_disk_that_reaches_nobody",
     "clock_skew": "write_placed_beyond_a_slow_clock",
     "map_lost": "members_forget_that_a_node_leaves",
