@@ -99,6 +99,8 @@ uint64_t agreement_life(const struct agreement *agreement);
 /* Whether the map names this member with another life. Then the node should propose a map with its
  * present one: cluster_map_renew(). */
 bool agreement_is_outlived(const struct agreement *agreement);
+/* Whether this process has itself agreed to a forced map of this version. */
+bool agreement_has_forced(const struct agreement *agreement, uint64_t version);
 /* Whether somebody wants to change the present map, as far as this voter knows. */
 bool agreement_is_asked(const struct agreement *agreement);
 

@@ -7,6 +7,10 @@ bool force_is_proposed(const struct agreement *agreement) {
     return cluster_map_is_forced(agreement->map, agreement->proposal.own);
 }
 
+bool agreement_has_forced(const struct agreement *agreement, uint64_t version) {
+    return agreement->forced == version;
+}
+
 static bool is_awaited(const struct proposal *proposal, uint32_t place) {
     return cluster_map_contents(proposal->own)->members[place].standing != STANDING_LOST &&
            (proposal->consents[place / 64] >> place % 64 & 1) == 0;

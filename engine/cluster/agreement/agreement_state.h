@@ -78,6 +78,7 @@ struct agreement {
     uint64_t proposer; /* of that map; 0: not known. Only for the log, and not saved */
     struct voters voters;
     struct vote vote;
+    uint64_t forced; /* version of the last forced map that this process has accepted; not saved */
     struct proposal proposal;
 
     uint64_t changed; /* counts changes of what must be durable */

@@ -40,6 +40,8 @@ bool vote_on_accept(struct agreement *agreement, uint64_t from, uint64_t request
         vote_reset(vote);
         *vote = (struct vote){.promised = message->ballot, .accepted = message->ballot, .map = map};
         MARK(agreement, PAXOS_MAP_ACCEPTED);
+        if (cluster_map_is_forced(agreement->map, map))
+            agreement->forced = cluster_map_contents(map)->version;
         agreement->changed += !is_repeated;
     } else {
         MARK(agreement, PAXOS_ACCEPT_REFUSED);

@@ -237,6 +237,22 @@ class LossesTest(ClusterTest):
         self.await_health()
         self.assertEqual(self.values(LOCKS), {"error"})
 
+    def stop_during_a_forced_move(self):
+        """False if the move was quicker."""
+        self.begin(4, QUICK_GC)
+        self.dunlin("cluster", "health", "--wait", "60s", *self.at)
+        self.nodes.stop("n4")
+        self.dunlin("cluster", "give-up", "n4", "--force", *self.at)
+        self.nodes.kill()
+        return all("joint phase" not in self.nodes.log(name) for name in ("n1", "n2", "n3"))
+
+    def test_force_accepts_no_disk_that_is_lost_during_its_move(self):
+        wait_until(self.stop_during_a_forced_move, "the nodes stop while they stream")
+        shutil.rmtree(self.nodes.data("n2"))
+        for name in "n1", "n2", "n3":
+            self.nodes.launch(name)
+        wait_until(lambda: self.nodes.info("n2")["partitions_with_losses"] != "0", "n2 reports")
+
     def mount_after_the_acceptance(self):
         self.start_without_two_volumes()
         self.assertIn("is accepted", self.dunlin("cluster", "accept-loss", "--yes", *self.at))

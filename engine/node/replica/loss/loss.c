@@ -170,10 +170,9 @@ bool loss_accept(struct node *node, const uint32_t *keyspaces) {
     return holes->changes != before;
 }
 
-void loss_note_map(struct node *node, uint64_t former) {
+void loss_note_map(struct node *node, bool has_forced) {
     struct loss_state *loss = &node->replica->loss;
-    loss->is_forced =
-        node_moves(node) && (loss->is_forced || node->map == former + MAP_FORCED_LEAP);
+    loss->is_forced = node_moves(node) && (loss->is_forced || has_forced);
     follow_keyspaces(node);
 }
 

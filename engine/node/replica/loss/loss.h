@@ -59,8 +59,9 @@ void kept_statement_deinit(struct kept_statement *kept);
 /* Wakes whoever calls loss_review(). */
 void loss_note_news(struct node *node);
 void loss_placement_changed(struct node *node);
-/* The node goes by another map than the one with this version. */
-void loss_note_map(struct node *node, uint64_t former);
+/* The node goes by another map. `has_forced`: this process has agreed to force it. Only then can
+ * the operator have meant its losses, because a later process may run on another disk. */
+void loss_note_map(struct node *node, bool has_forced);
 /* Closes and reports holes, and asks for sessions where the others can fill them now. */
 void loss_review(struct node *node);
 /* The operator's word: closes the reported holes in `keyspaces[partition]`. False without any. */

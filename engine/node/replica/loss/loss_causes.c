@@ -50,6 +50,7 @@ void replica_note_loss(struct node *node, enum replica_loss cause, int32_t parti
     else
         trust_data_lost(&node->replica->trust, partition, row->reason);
     if (row->hole != NO_HOLE) {
+        node->replica->loss.is_forced = false; /* The operator has not seen this damage. */
         holes_open(&node->replica->loss.holes, (uint16_t)partition, row->hole, ~0U);
         loss_note_news(node);
     }
