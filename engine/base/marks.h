@@ -348,6 +348,7 @@
     X(STARTED_WITH_CLOCK_BEHIND, "a node's clock is behind its last incarnation")                  \
     X(RIVAL_INCARNATION_HEARD, "gossip tells of a later incarnation of the node itself")           \
     X(OLD_DISK_NOTICED, "a peer remembers more of a node than its disk does")                      \
+    X(ROLLBACK_NOTICED, "a snapshot or a backup learns that it lacks later writes")                \
     X(WRITE_FLOOR_KNOWN, "a node learns how new its writes must be; not synced yet")               \
     X(PAUSE_NOTICED, "a node notices that it stood still")                                         \
     X(NODE_GIVES_UP, "a node halts, because it cannot go on")                                      \
@@ -378,7 +379,7 @@
     X(ACCEPTANCE_OUTDATED, "an acceptance meets a loss that the operator has not seen")            \
     X(BALLOT_IN_HOLE, "a replica refuses a vote on a key that may be lost")                        \
     X(LOG_SHORTER_THAN_RECEIPT, "a log has lost its end, as its receipt shows")                    \
-    X(LOG_END_DOUBTED, "a replica compares before it votes, because its log ends broken")          \
+    X(LOG_END_DOUBTED, "a replica compares before it votes, because its log may be short")         \
     X(VALUE_SET_ASIDE, "a live value that only absence overrules is set aside")                    \
     /* The store */                                                                                \
     X(FLUSH_BEGUN, "a flush begins to write tables")                                               \

@@ -62,7 +62,9 @@ enum peer_field {
     X(65, NUMBER, advanced, PEER_PROTOCOL_OLDEST)                                                  \
     X(66, BYTES, removed, PEER_PROTOCOL_OLDEST)                                                    \
     X(70, BYTES, holes, PEER_PROTOCOL_OLDEST)                                                      \
-    X(80, BYTES, statement, PEER_PROTOCOL_OLDEST)
+    X(80, BYTES, statement, PEER_PROTOCOL_OLDEST)                                                  \
+    X(81, BYTES, position, PROTOCOL_DEFAULTS)                                                      \
+    X(82, BYTES, positions, PROTOCOL_DEFAULTS)
 
 /* Such a field may be sent before the cluster has its version, because it does no harm that an
  * older program skips it. */

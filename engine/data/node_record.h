@@ -34,7 +34,8 @@
     X(CEILING, "ceiling", 1, PROTOCOL_DIRECTORIES)                                                 \
     X(DISKS, "disks", 1, PROTOCOL_DIRECTORIES)                                                     \
     X(ASIDE, "aside", 1, PROTOCOL_DIRECTORIES)                                                     \
-    X(DIRECTORIES, "directories", 1, PROTOCOL_DIRECTORIES)
+    X(DIRECTORIES, "directories", 1, PROTOCOL_DIRECTORIES)                                         \
+    X(POSITIONS, "positions", 1, PROTOCOL_DEFAULTS)
 
 #define AS_KIND(kind, name, version, since) NODE_RECORD_##kind,
 enum node_record_kind { NODE_RECORDS(AS_KIND) NODE_RECORD_COUNT };

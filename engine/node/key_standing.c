@@ -24,7 +24,8 @@ void node_key_standing(const struct node *node, struct bytes key, struct key_sta
     standing->before = &place.keyspace->before;
     standing->after = &place.keyspace->after;
     standing->is_in_sync =
-        place.self_is_owner && replica_may(node, DUTY_READ, place.partition, place.keyspace);
+        place.self_is_owner &&
+        replica_obstacle(node, DUTY_READ, place.partition, place.keyspace) != OBSTACLE_OUT_OF_SYNC;
     standing->knows_promises = voting_knows_all_promises(node);
     standing->known = horizon_known(node, &place);
 }

@@ -25,10 +25,12 @@ void switch_changes(struct node *node) {
         handoff_lose_link(node, change.member);
         hint_transfer_lose_member(node, change.member);
         exchange_lose_link(node, change.member);
-        if (change.kind == PEER_LOST)
+        if (change.kind == PEER_LOST) {
+            rollback_save(node); /* The member's last position may never be told again. */
             dispatch_member_lost(node, change.member);
-        else
+        } else {
             address_book_dial_failed(node, change.member);
+        }
     }
 }
 

@@ -49,6 +49,7 @@ static void begin_close(struct node *node) {
     }
     clock_lead_note_stop(node);
     intact_note_stop(node);
+    rollback_save(node);
     (void)replica_save_records(node);
     store_close(node->store, node->now, node->effects);
 }

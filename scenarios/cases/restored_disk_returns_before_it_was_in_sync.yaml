@@ -1,8 +1,8 @@
 # n1 is restored while n3 is down, so it cannot get in sync. When that directory returns after a
 # stand-in, it is an outdated volume, and not one more restore.
-# proof: engine/node/replica/loss/holes_codec.c
-# - holes->is_restored && !holes->has_heard_of_others;
-# + holes->is_restored;
+# proof: engine/node/replica/loss/holes.c
+# - if (is_news && note->id != holes->directories.own)
+# + if (is_news && note->id != holes->directories.own && !holes->is_restored)
 name: restored_disk_returns_before_it_was_in_sync
 duration: 9s
 cluster:

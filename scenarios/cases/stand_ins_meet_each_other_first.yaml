@@ -1,8 +1,8 @@
 # Two stand-ins meet before the intact node tells them of their volumes. They never vote, so locks
 # must work again when the volumes return.
 # proof: engine/node/replica/loss/holes.c
-# - if (is_new) renew_note(holes);
-# +
+# - the next one. */ renew_note(holes);
+# + the next one. */
 name: stand_ins_meet_each_other_first
 duration: 4s
 cluster:

@@ -1,8 +1,8 @@
 # Only n2 and the directory that stands in for n1's volume have the last writes. The volume returns
 # beside n3 while n2 is down, and the two must not form a majority.
 # proof: engine/node/replica/loss/holes.c
-# - || holes->ignores_others)
-# + || holes->was_confirmed)
+# - if (is_news && note->id != holes->directories.own)
+# + if (is_news && note->id != holes->directories.own && !holes->was_confirmed)
 name: volume_returns_after_its_stand_in_has_voted
 duration: 5s
 cluster:

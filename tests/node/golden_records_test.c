@@ -118,6 +118,15 @@ static void save_directories(struct node *node) {
     holes_open(holes, 9, HOLE_WHOLE, 1);
 }
 
+static void save_positions(struct node *node) {
+    struct rollback *rollback = &node->replica->rollback;
+    rollback->lives = (struct own_lives){.count = 2, .of = {{0xa0, 0, 0x31}, {0xa1, 0x30, 0}}};
+    node->replica->loss.peers.items[0].positions =
+        (struct peer_positions){.count = 1, .of = {{0xd0, 0xb0, 0x40, 0x42}}};
+    rollback->record = LIFE_IS_DURABLE;
+    rollback_save_again(node);
+}
+
 static void save_aside(struct node *node) {
     node->replica->set_aside = (struct set_aside){.first = 0xa0, .next = 0xb0, .bytes = 0xc0};
     set_aside_save(node);
@@ -139,6 +148,7 @@ static void (*const SAVE[NODE_RECORD_COUNT])(struct node *) = {
     [NODE_RECORD_CEILING] = save_ceiling,
     [NODE_RECORD_ASIDE] = save_aside,
     [NODE_RECORD_DIRECTORIES] = save_directories,
+    [NODE_RECORD_POSITIONS] = save_positions,
 };
 
 static bool record_matches(enum node_record_kind kind) {

@@ -3,7 +3,7 @@
  *     starts empty, restored, or with one of its own records damaged,
  *     or is told that its disk is an old copy
  *          |
-  *     unconfirmed --meets a confirmed member, or is marked and meets all--> confirmed, for good
+ *     unconfirmed --meets a confirmed member, or is marked and meets all--> confirmed, for good
  *
  * A meeting gives the node all that it lacks: the handshake has the cluster's identity, version and
  * placement (first_placement.h), and the next message the floor and the seals (write_floor.h). It
@@ -19,7 +19,7 @@
  * One exception lets a new cluster serve without one of its founders: a marked node lets a key pass
  * once it has met all its replicas, unless the map or the placement may yet give it others.
  *
-*     const char *why = gate_refusal(node, keyspace, partition);     // null: go on
+ *     const char *why = gate_refusal(node, keyspace, partition);     // null: go on
  */
 #ifndef DUNLIN_NODE_GATE_H
 #define DUNLIN_NODE_GATE_H

@@ -59,6 +59,7 @@ struct node_link {
     struct instant told;
     uint64_t queued;  /* bytes given to the host since it last said that all had left */
     uint64_t counted; /* of a peer link: what the budget has for it */
+    uint64_t told_position; /* of a peer link: `position_changes` when it last carried that */
     struct dial_back dial_back;
     struct map_offer map_offer;
     struct peer_proof proof;

@@ -94,6 +94,11 @@ struct peer_change {
     uint32_t member;
 };
 
+struct peer_frame {
+    struct bytes bytes;
+    bool has_position;
+};
+
 /* What has become of links since the last call that returned false. */
 MUST_USE bool peers_next_change(struct node *node, struct peer_change *change);
 
@@ -144,9 +149,10 @@ bool peer_is_usable_since(struct node *node, uint32_t member, struct instant beg
 /* Sends on the dialled link. False when there is none. */
 bool peer_send(struct node *node, uint32_t member, struct peer_message *message);
 /* The same to a usable peer. Returns the frame, which lives until more is sent to that peer. */
-struct bytes peer_send_first(struct node *node, uint32_t member, struct peer_message *message);
-/* Appends a frame that was encoded before. The peer must be usable. */
-void peer_send_frame(struct node *node, uint32_t member, struct bytes frame);
+struct peer_frame peer_send_first(struct node *node, uint32_t member, struct peer_message *message);
+/* Appends a frame that was encoded before. The peer must be usable. False when the frame lacks the
+ * log position that is due on this link: the message must be encoded again. */
+MUST_USE bool peer_send_frame(struct node *node, uint32_t member, const struct peer_frame *frame);
 /* Answers on the link that the request came by, if it is still there. */
 void peer_reply(struct node *node, struct link_id link, struct peer_message *message);
 /* False while a large answer must wait for what the peer has not taken yet. */

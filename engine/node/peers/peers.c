@@ -26,6 +26,7 @@ void peers_deinit(struct node *node) {
     settings_match_deinit(&node->peers->settings_match);
     settings_drift_deinit(&node->peers->drift);
     LIST_DEINIT(&node->peers->changes);
+    buffer_deinit(&node->peers->position);
     for (uint32_t i = 0; i < node->member_places; i++) {
         buffer_deinit(&node->peers->members[i]->acquaintance.address);
         buffer_deinit(&node->peers->members[i]->acquaintance.client_address);

@@ -42,6 +42,8 @@ struct peers {
     LIST_OF(struct peer_change) changes;
     uint32_t changes_told; /* of these, by peers_next_change() */
     struct instant expected_until; /* no member is expected later: member_health_expect() */
+    struct buffer position;        /* of this node's log: replica/loss/rollback.h */
+    uint64_t position_changes;     /* Each link carries a new position once. */
     uint32_t retired_links;
     bool was_minority;       /* at the last heartbeat: member_health_is_minority() */
     bool has_heard_identity; /* from any member, of any cluster, since the start */

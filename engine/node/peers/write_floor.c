@@ -12,6 +12,7 @@ void write_floor_tell(struct node *node, uint32_t member, const struct floor_new
                                    .ballot = node->identity.ceiling.value,
                                    .gaps = news->gaps,
                                    .statement = news->statement,
+                                   .positions = news->positions,
                                    .last_copies = news->may_keep_last_copies,
                                    .lacks_mark = !node->identity.is_marked,
                                    .payload = buffer_bytes(&seals)};

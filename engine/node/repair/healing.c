@@ -201,7 +201,7 @@ static bool has_work_left(const struct node *node) {
 
 static void look_at_losses(struct node *node) {
     losses_look(node);
-    if (replica_holes(node)->count > 0)
+    if (replica_holes(node)->count > 0 || replica_loss(node)->lacks_unsynced)
         kick_exchanges(node);
 }
 

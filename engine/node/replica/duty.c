@@ -3,11 +3,20 @@
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica_state.h"
 
+__attribute__((noinline)) static enum replica_obstacle after_start(const struct node *node,
+                                                                   uint16_t partition) {
+    if (rollback_awaits_replica(node, partition))
+        return OBSTACLE_UNHEARD_REPLICAS;
+    return loss_lacks_unsynced_in(node, partition) ? OBSTACLE_END_OF_LOG : OBSTACLE_NONE;
+}
+
 static enum replica_obstacle to_read(const struct node *node, uint16_t partition,
                                      const struct keyspace *keyspace) {
-    return trust_answers_reads(&node->replica->trust, partition, keyspace->key_class)
-               ? OBSTACLE_NONE
-               : OBSTACLE_OUT_OF_SYNC;
+    const struct replica *replica = node->replica;
+    if (!trust_answers_reads(&replica->trust, partition, keyspace->key_class))
+        return OBSTACLE_OUT_OF_SYNC;
+    bool is_settled = replica->loss.has_heard_all && !replica->loss.lacks_unsynced;
+    return is_settled ? OBSTACLE_NONE : after_start(node, partition);
 }
 
 /* A replica that has lost its ceiling must hear those of all other replicas. */

@@ -1,7 +1,7 @@
 /* duty: the one place that says whether this replica counts, and if not, why.
  *
  *     to                    it must
- *     answer a read         be in sync (loss/trust.h)
+ *     answer a read         be in sync (loss/trust.h), and have heard the replicas that are up
  *     promise a ballot      know the ballots that it may have promised before (voting.h)
  *     vote with its value   do both, and lack no write that it has acknowledged (loss/holes.h)
  *     raise a watermark     be in sync with every peer, lack no write, and have a true tree

@@ -1,9 +1,17 @@
 #include "engine/node/replica/records.h"
 
-_Static_assert((int)NODE_RECORD_COUNT <= (int)STORE_BATCH_MAX, "all records fit into one batch");
+#include "engine/base/bits.h"
 
-static bool is_staged(const struct records *records, uint32_t kind) {
-    return (records->staged >> kind & 1) != 0;
+_Static_assert((int)NODE_RECORD_COUNT - 1 <= (int)STORE_BATCH_MAX, "all others fit into one batch");
+
+/* No other record depends on the positions, so they can wait for the next batch. */
+static uint32_t next_batch(const struct records *records) {
+    bool fits = bits_count(records->staged) <= STORE_BATCH_MAX;
+    return fits ? records->staged : records->staged & ~(1U << NODE_RECORD_POSITIONS);
+}
+
+static bool is_in(uint32_t kinds, uint32_t kind) {
+    return (kinds >> kind & 1) != 0;
 }
 
 void records_deinit(struct records *records) {
@@ -34,10 +42,11 @@ void records_want_sync(struct records *records) {
 }
 
 void records_fill_batch(const struct records *records, struct store_batch *batch) {
+    uint32_t kinds = next_batch(records);
     *batch = (struct store_batch){0};
     for (uint32_t kind = 0; kind < NODE_RECORD_COUNT; kind++) {
         const struct staged_record *record = &records->list[kind];
-        if (is_staged(records, kind))
+        if (is_in(kinds, kind))
             batch->entries[batch->count++] =
                 (struct store_entry){.key = buffer_bytes(&record->key),
                                      .value = buffer_bytes(&record->value),
@@ -46,21 +55,22 @@ void records_fill_batch(const struct records *records, struct store_batch *batch
 }
 
 bool records_note_written(struct records *records, uint64_t sequence) {
-    CHECK(records->staged != 0);
+    uint32_t kinds = next_batch(records);
+    CHECK(kinds != 0);
     for (uint32_t kind = 0; kind < NODE_RECORD_COUNT; kind++) {
         CHECK(records->list[kind].sequence < sequence);
-        if (!is_staged(records, kind))
+        if (!is_in(kinds, kind))
             continue;
         records->list[kind].sequence = sequence;
         buffer_deinit(&records->list[kind].value);
     }
     bool wants_sync = records->wants_sync;
-    records->staged = 0;
-    records->wants_sync = false;
+    records->staged &= ~kinds;
+    records->wants_sync &= records->staged != 0;
     return wants_sync;
 }
 
 bool records_is_durable(const struct records *records, enum node_record_kind kind,
                         uint64_t durable) {
-    return !is_staged(records, kind) && records->list[kind].sequence <= durable;
+    return !is_in(records->staged, kind) && records->list[kind].sequence <= durable;
 }

@@ -93,6 +93,7 @@ struct replica {
     struct voting voting;
     struct closing closing;
     struct loss_state loss;
+    struct rollback rollback;
     struct set_aside set_aside;
 };
 

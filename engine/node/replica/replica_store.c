@@ -92,7 +92,10 @@ enum store_status replica_store_collect(struct node *node, const struct store_ba
     voting_note_batch(node, batch);
     enum store_status status =
         node->replica->records.staged == 0 ? STORE_OK : replica_save_records(node);
-    return status == STORE_OK ? write_batch(node, batch, sequence) : status;
+    status = status == STORE_OK ? write_batch(node, batch, sequence) : status;
+    if (status == STORE_OK)
+        node->replica->rollback.last_write = *sequence;
+    return status;
 }
 
 void replica_save_again(struct node *node) {
@@ -104,6 +107,7 @@ void replica_save_again(struct node *node) {
     node->replica->conversion.unsaved = !node->replica->conversion.is_due;
     module_wake(node, MODULE_CONVERSION);
     voting_save(node);
+    rollback_save_again(node);
 }
 
 bool replica_has_unsaved_records(const struct node *node) {

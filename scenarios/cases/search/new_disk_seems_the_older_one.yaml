@@ -1,8 +1,8 @@
 # Both replicas lose their disks, the clocks go back, and n5 restarts before it has met anybody. By
 # its time the new directory is the earlier one, but it is empty, so the loss must be reported.
 # proof: engine/node/replica/loss/holes.c
-# - note.id == known->own || holes->ignores_others
-# + note.id >= known->own || holes->ignores_others
+# - if (is_news && note->id != holes->directories.own)
+# + if (is_news && note->id < holes->directories.own)
 name: new_disk_seems_the_older_one
 duration: 35ms
 converge_within: 180s

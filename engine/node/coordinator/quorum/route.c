@@ -72,7 +72,8 @@ bool route_reads_here(const struct node *node, const struct quorum *quorum) {
 bool route_may_mint(const struct node *node, const struct quorum *quorum) {
     uint32_t key_class = quorum->keyspace->key_class;
     return gate_refusal(node, quorum->keyspace, quorum->partition) == NULL &&
-           (replica_may(node, DUTY_READ, quorum->partition, quorum->keyspace) ||
+           (replica_obstacle(node, DUTY_READ, quorum->partition, quorum->keyspace) !=
+                OBSTACLE_OUT_OF_SYNC ||
             write_floor_covers_partition(node, quorum->partition, key_class));
 }
 

@@ -9,14 +9,14 @@ void holes_init(struct holes *holes, uint32_t partition_count) {
                             .partition_count = partition_count};
 }
 
-static void forget_sessions(struct holes *holes) {
+void holes_forget_sessions(struct holes *holes) {
     memory_release(holes->intact);
     holes->intact = NULL;
 }
 
 void holes_deinit(struct holes *holes) {
     directories_deinit(&holes->directories);
-    forget_sessions(holes);
+    holes_forget_sessions(holes);
     memory_release(holes->of);
 }
 
@@ -92,13 +92,13 @@ void holes_take_keyspaces(struct holes *holes, const struct key_scope *keyspaces
         update(holes, (uint16_t)partition, next);
     }
     if (!is_same)
-        forget_sessions(holes);
+        holes_forget_sessions(holes);
     memcpy(holes->keyspaces, keyspaces, count * sizeof *keyspaces);
     holes->keyspace_count = count;
 }
 
 void holes_replicas_changed(struct holes *holes) {
-    forget_sessions(holes);
+    holes_forget_sessions(holes);
     for (uint32_t i = 0; i < holes->directories.notes.count; i++) {
         holes->is_unsaved |= holes->directories.notes.items[i].compared.size > 0;
         buffer_clear(&holes->directories.notes.items[i].compared);
@@ -125,20 +125,49 @@ static void renew_note(struct holes *holes) {
     holes->changes++;
 }
 
-/* A directory that has never been the one of record cannot go by what another has claimed. */
+/* The directory gives up its claims, and lacks all that the others have taken. */
+void holes_miss_original(struct holes *holes) {
+    uint32_t count;
+    struct directory *notes = directories_of(&holes->directories, holes->directories.self, &count);
+    for (uint32_t i = 0; i < count; i++)
+        notes[i].is_missed = notes[i].id != holes->directories.own;
+    for (uint32_t i = 0; i < holes->partition_count; i++) {
+        (void)bitmap_put(&directories_own(&holes->directories)->unclaimed, i, true);
+        holes_open(holes, (uint16_t)i, HOLE_OF_DIRECTORY, ~0U);
+    }
+    holes->is_restored = false;
+    renew_note(holes);
+}
+
+void holes_begin_restored(struct holes *holes, uint64_t id) {
+    directories_take_own(&holes->directories, holes->directories.self, id);
+    renew_note(holes);
+    holes_replicas_changed(holes);
+    holes->is_restored = true;
+}
+
+/* The last note of the former id voids the sessions that peers have had with the snapshot. */
+void holes_roll_back(struct holes *holes, uint64_t id) {
+    renew_note(holes);
+    directories_take_own(&holes->directories, holes->directories.self, id);
+    holes_miss_original(holes);
+}
+
+/* A directory that has never been the one of record cannot go by what another has claimed. One that
+ * has gives up what the other has claimed since `before`, or its claim would pass for the later. */
 static void miss_directory(struct holes *holes, const struct directory_note *other,
-                           uint32_t by_consensus) {
+                           const struct directory *before, uint32_t by_consensus) {
     struct directory *own = directories_own(&holes->directories);
     directories_find(&holes->directories, other->member, other->id)->is_missed = true;
     bool is_new = own->generation == 0 && !holes->was_confirmed;
-    /* Peers may repeat the first note, whose claims must not be merged into the next one. */
-    if (is_new)
-        renew_note(holes);
+    /* Peers may repeat the last note, whose claims must not be merged into the next one. */
+    renew_note(holes);
     for (uint32_t i = 0; i < holes->partition_count; i++) {
-        if (is_new)
+        bool is_claimed = !bitmap_has(other->unclaimed, i);
+        bool was_claimed = before->id != 0 && !bitmap_has(buffer_bytes(&before->unclaimed), i);
+        if (is_new || (is_claimed && !was_claimed))
             (void)bitmap_put(&own->unclaimed, i, true);
-        bool has_all_votes =
-            bitmap_has(other->unclaimed, i) && !bitmap_has(buffer_bytes(&own->unclaimed), i);
+        bool has_all_votes = !is_claimed && !bitmap_has(buffer_bytes(&own->unclaimed), i);
         holes_open(holes, (uint16_t)i, HOLE_OF_DIRECTORY, has_all_votes ? ~by_consensus : ~0U);
     }
 }
@@ -152,6 +181,20 @@ static bool is_forgotten(const struct directories *known, struct bytes notes) {
     return others >= DIRECTORIES_PER_MEMBER;
 }
 
+/* True when the note has told something new of this node's other directory. */
+static bool hear_of_own(struct holes *holes, const struct directory_note *note,
+                        uint32_t by_consensus) {
+    const struct directory *kept = directories_find(&holes->directories, note->member, note->id);
+    struct directory before = {.id = kept == NULL ? 0 : kept->id};
+    if (kept != NULL)
+        buffer_append(&before.unclaimed, buffer_bytes(&kept->unclaimed));
+    bool is_news = directories_merge(&holes->directories, note);
+    if (is_news && note->id != holes->directories.own)
+        miss_directory(holes, note, &before, by_consensus);
+    buffer_deinit(&before.unclaimed);
+    return is_news;
+}
+
 bool holes_hear(struct holes *holes, const struct statement *told, uint32_t by_consensus) {
     struct directories *known = &holes->directories;
     struct directory_note note;
@@ -159,22 +202,20 @@ bool holes_hear(struct holes *holes, const struct statement *told, uint32_t by_c
     uint64_t stranger = 0;
     for (struct reader reader = reader_of(told->notes); directories_next(&reader, &note);) {
         uint32_t count;
+        bool is_own = note.member == known->self;
         stranger = directories_of(known, note.member, &count) == NULL ? note.member : stranger;
-        if (holes->is_restored && !holes->has_heard_of_others && note.member == known->self &&
-            note.id != known->own)
-            holes->has_heard_of_others = holes->is_unsaved = true;
-        if (!directories_merge(known, &note))
+        if (!(is_own ? hear_of_own(holes, &note, by_consensus) : directories_merge(known, &note)))
             continue;
         holes->is_unsaved = true;
-        is_about_self |= note.member == known->self;
+        is_about_self |= is_own;
+        misses |= is_own && note.id != known->own;
         /* A replica that has vouched for its data may not have known of this directory. A member
          * without notes has vouched for nothing, and may be a removed one that peers still name. */
-        if (note.member != stranger && (note.member != told->member || note.id != told->directory))
-            forget_sessions(holes);
-        if (note.member != known->self || note.id == known->own || holes->ignores_others)
-            continue;
-        miss_directory(holes, &note, by_consensus);
-        misses = true;
+        if (note.member != stranger &&
+            (note.member != told->member || note.id != told->directory)) {
+            holes_forget_sessions(holes);
+            buffer_clear(&directories_find(known, note.member, note.id)->compared);
+        }
     }
     if (misses && is_forgotten(known, told->notes)) {
         for (uint32_t i = 0; i < holes->partition_count; i++)
@@ -204,15 +245,16 @@ static bool is_witness(const struct holes *holes, const struct partition_view *v
                        uint32_t keyspace, const struct statement *told) {
     const struct hole *hole = &holes->of[view->partition];
     uint32_t count, damaged = hole->open[HOLE_WHOLE] | hole->open[HOLE_IN_QUARANTINE];
-    if (view->keyspaces[keyspace].has_votes || (damaged >> keyspace & 1) != 0)
+    if (view->keyspaces[keyspace].is_linearizable || (damaged >> keyspace & 1) != 0)
         return false;
     const struct directory *own =
         directories_of(&holes->directories, holes->directories.self, &count);
     bool misses_any = false;
     for (uint32_t i = 0; i < count; i++) {
         struct directory_note note;
-        if (own[i].is_missed && !(directories_look_up(told->notes, &own[i], &note) &&
-                                  bitmap_has(note.compared, view->partition)))
+        if (own[i].is_missed &&
+            !(directories_look_up(told->notes, &own[i], &note) &&
+              note.generation >= own[i].generation && bitmap_has(note.compared, view->partition)))
             return false;
         misses_any |= own[i].is_missed;
     }
@@ -289,17 +331,18 @@ static enum progress progress_of(struct holes *holes, const struct partition_vie
     }
     bool is_of_directory =
         (holes->of[view->partition].open[HOLE_OF_DIRECTORY] >> keyspace & 1) != 0;
-    bool must_claim = view->keyspaces[keyspace].has_votes && is_of_directory;
-    if (!meets_quorums(view, keyspace, must_claim ? hopeful : hopeful | intact))
+    bool must_be_known = view->keyspaces[keyspace].has_votes && is_of_directory;
+    if (!meets_quorums(view, keyspace, must_be_known ? hopeful : hopeful | intact))
         return NEEDS_OPERATOR;
     if (!meets_quorums(view, keyspace, intact))
         return NEEDS_SESSIONS;
     if (is_of_directory && !view->has_second_opinion)
         return NEEDS_OPINION;
     struct bytes unclaimed = buffer_bytes(&directories_own(&holes->directories)->unclaimed);
-    bool is_of_record =
-        !bitmap_has(unclaimed, view->partition) && meets_quorums(view, keyspace, storing);
-    return must_claim && !is_of_record ? NEEDS_CLAIM : IS_FILLED;
+    bool must_claim =
+        view->keyspaces[keyspace].is_linearizable && bitmap_has(unclaimed, view->partition);
+    return must_be_known && (must_claim || !meets_quorums(view, keyspace, storing)) ? NEEDS_CLAIM
+                                                                                    : IS_FILLED;
 }
 
 static void close_in(struct hole *hole, uint32_t keyspaces) {
@@ -340,12 +383,12 @@ bool holes_review(struct holes *holes, const struct partition_view *view) {
             continue;
         enum progress progress = (open >> i & 1) == 0 ? IS_FILLED : progress_of(holes, view, i);
         next.hopeless |= (uint32_t)(progress == NEEDS_OPERATOR) << i;
-        claims |= keyspace->has_votes && (keyspace->is_next || (open >> i & 1) == 0);
+        claims |= keyspace->is_linearizable && (keyspace->is_next || (open >> i & 1) == 0);
         if (!view->is_compared)
             continue;
         next.reported = next.hopeless;
         wants_sessions |= progress == NEEDS_SESSIONS;
-        claims |= keyspace->has_votes && progress >= NEEDS_CLAIM;
+        claims |= keyspace->is_linearizable && progress >= NEEDS_CLAIM;
         close_in(&next, (uint32_t)(progress == IS_FILLED) << i);
     }
     update(holes, view->partition, next);

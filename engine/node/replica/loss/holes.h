@@ -8,13 +8,15 @@
  *                      n3  ............
  *
  * 1. Damage opens a hole. So does news of another directory of this node (directories.h), except
- *    in linearizable keyspaces of partitions that the other directory has not claimed.
+ *    in linearizable keyspaces of partitions that the other directory has not claimed. A snapshot
+ *    or a backup misses its original in the same way.
  * 2. A replica does not vote in a hole, and is not *intact* there. Nor is a replica intact that
  *    has yet to hear of one of its directories.
  * 3. A hole closes once the replica has compared with an intact replica of every write quorum.
- *    To vote, a directory must then claim the partition, and such replicas must store the claim.
+ *    To vote, a directory must have such replicas store its note: in a linearizable keyspace,
+ *    with a claim of the partition.
  *    A sole other replica may be outdated without knowing it, so a third member must be heard.
- * 4. Without consensus, a replica that has compared with the missed directory counts as intact.
+ * 4. In other keyspaces, a replica that has compared with the missed directory counts as intact.
  * 5. A loss is reported exactly while rule 3 cannot be met. Only the operator waives that.
  *
  * This module knows no node, store or clock. loss.h tells it what happens, and
@@ -61,12 +63,7 @@ struct holes {
     uint32_t open, count, reported;
     uint64_t changes;   /* Grows whenever a hole or the own note changes. */
     bool was_confirmed; /* This directory has served the cluster before it heard of another. */
-    bool is_restored;   /* The operator has chosen this directory, which has yet to get in sync. */
-    /* Since the restore, a peer has named the node's other directories. */
-    bool has_heard_of_others;
-    /* Other directories open no holes, because they came before the restore. That is certain only
-     * until the process that has heard of them ends. */
-    bool ignores_others;
+    bool is_restored;   /* It is a backup, and has yet to learn whether the cluster has gone on. */
     bool doubts_map; /* map_doubt.h */
     bool is_unsaved;
 };
@@ -93,7 +90,8 @@ struct keyspace_replicas {
     bool is_replica;   /* this node, now or after the move */
     bool is_next;      /* only after the move */
     bool is_only_copy; /* only_copy.h */
-    bool has_votes;
+    bool has_votes;    /* Some of its writes take a ballot. */
+    bool is_linearizable; /* All do, so a directory takes none before it has claimed. */
 };
 
 /* One partition, by the node's present map. */
@@ -133,6 +131,14 @@ void holes_take_keyspaces(struct holes *holes, const struct key_scope *keyspaces
 void holes_replicas_changed(struct holes *holes);
 /* Bits beyond the last keyspace are ignored. */
 void holes_open(struct holes *holes, uint16_t partition, enum hole_kind kind, uint32_t keyspaces);
+/* No session so far shows that a peer was intact. */
+void holes_forget_sessions(struct holes *holes);
+/* A restored backup is a directory of its own, because the original may return too. */
+void holes_begin_restored(struct holes *holes, uint64_t id);
+/* The cluster has outlived that backup, which therefore counts no more than an empty directory. */
+void holes_miss_original(struct holes *holes);
+/* The directory is an earlier state of itself. It becomes directory `id`, and misses the later. */
+void holes_roll_back(struct holes *holes, uint64_t id);
 /* Merges the notes. True when they tell of another directory of this node, so that no session so
  * far counts. All writes to the keyspaces in `by_consensus` need votes. */
 MUST_USE bool holes_hear(struct holes *holes, const struct statement *told, uint32_t by_consensus);

@@ -4,7 +4,7 @@
 #include "engine/node/replica/loss/holes.h"
 
 enum { IS_DURABLE = 1, IS_DAMAGED = 2 };                              /* of a statement */
-enum { WAS_CONFIRMED = 1, IS_RESTORED = 2, HAS_HEARD_OF_OTHERS = 8 }; /* of the record */
+enum { WAS_CONFIRMED = 1, IS_RESTORED = 2 }; /* of the record; 8 is taken */
 enum { DOUBTS_MAP = 4 };                                              /* of both */
 
 void holes_list(const struct holes *holes, uint32_t keyspaces, struct own_damage damage,
@@ -112,7 +112,6 @@ void holes_encode(const struct holes *holes, struct buffer *to) {
     buffer_put_u64(to, holes->directories.own);
     buffer_put_u8(to, (holes->was_confirmed ? WAS_CONFIRMED : 0) |
                           (holes->is_restored ? IS_RESTORED : 0) |
-                          (holes->has_heard_of_others ? HAS_HEARD_OF_OTHERS : 0) |
                           (holes->doubts_map ? DOUBTS_MAP : 0));
     buffer_put_u8(to, (uint8_t)count);
     for (uint32_t keyspace = 0; keyspace < count; keyspace++) {
@@ -159,8 +158,6 @@ void holes_decode(struct holes *holes, uint64_t self, struct reader *from) {
     uint8_t flags = reader_u8(from);
     holes->was_confirmed = (flags & WAS_CONFIRMED) != 0;
     holes->is_restored = (flags & IS_RESTORED) != 0;
-    holes->has_heard_of_others = (flags & HAS_HEARD_OF_OTHERS) != 0;
-    holes->ignores_others = holes->is_restored && !holes->has_heard_of_others;
     holes->doubts_map |= (flags & DOUBTS_MAP) != 0;
     decode_keyspaces(holes, from);
     while (directories_next(from, &note)) {

@@ -51,7 +51,9 @@ static struct keyspace_replicas view_keyspace(const struct node *node,
     struct placement place = placement_in(node, keyspace, partition);
     struct keyspace_replicas view = {.is_replica = place.self_is_owner,
                                      .is_only_copy = only_copy_is_here(node, &place),
-                                     .has_votes = keyspace_is_ever_linearizable(keyspace)};
+                                     .has_votes = voting_concerns(node, keyspace) ||
+                                                  keyspace_is_ever_linearizable(keyspace),
+                                     .is_linearizable = keyspace_is_ever_linearizable(keyspace)};
     for (uint32_t side = 0; side < (node->moving.phase == MOVING_JOINT ? 2U : 1U); side++) {
         const struct keyspace_config *config = side == 0 ? &keyspace->before : &keyspace->after;
         uint32_t places = side == 0 ? place.was : place.will, replicas = 0;
@@ -150,10 +152,9 @@ void loss_review(struct node *node) {
     loss->has_heard_all = loss->has_heard_all || write_floor_has_heard_all(node);
     if (!loss->holes.was_confirmed)
         loss->holes.was_confirmed = node->identity.is_valid && has_heard_notes(node);
-    if (loss->holes.is_restored && node->identity.is_valid &&
+    if (loss->holes.is_restored && node->identity.is_valid && loss->has_heard_all &&
         node->replica->trust.out_of_sync == 0) {
-        loss->holes.is_restored = loss->holes.ignores_others = false;
-        loss->holes.has_heard_of_others = false;
+        loss->holes.is_restored = false;
         loss->holes.is_unsaved = true;
     }
 }

@@ -18,6 +18,7 @@
 #include "engine/node/core/keyspace_losses.h"
 #include "engine/node/core/placement.h"
 #include "engine/node/replica/loss/holes.h"
+#include "engine/node/replica/loss/log_positions.h"
 #include "engine/node/replica/loss/loss_causes.h"
 #include "engine/node/replica/loss/map_doubt.h"
 
@@ -29,6 +30,7 @@ struct kept_statement {
 
 struct loss_peer {
     struct kept_statement latest; /* from the member's last write floor */
+    struct peer_positions positions; /* rollback.h */
     uint64_t told_digest;         /* of what this node has last told the member */
     bool is_due;                  /* The member may have to be told again. */
 };
@@ -39,6 +41,7 @@ struct loss_state {
     bool has_news;        /* This node's holes or a peer's may have changed since the last look. */
     bool has_heard_all;   /* Every member has told this process its floor. */
     bool doubts_log;      /* The node's last votes may be lost (engine/store/store_receipts.h). */
+    bool lacks_unsynced;  /* A peer has confirmed that doubt, so reads wait too. */
     bool starts_restored; /* This process has found a checkpoint that the operator put in place. */
     bool is_forced;       /* The present move follows a forced map that this process has seen. */
     bool replaces_disks;  /* The next save removes the record "disks" (engine/node/migration.h). */
@@ -105,6 +108,8 @@ MUST_USE bool loss_hear_floor(struct node *node, uint32_t member,
 /* At the start, in this order. A record that the node does not have is empty. */
 void loss_load(struct node *node, struct bytes directories);
 void loss_begin(struct node *node);
+/* An id that no directory has had. */
+uint64_t loss_draw_directory(const struct node *node);
 /* For a migration. A copy that was restored below version 13 has the id of its original. So the
  * directory keeps its claims, and goes by a new id. No peer may hear of that before it is durable,
  * or a power loss would look like the return of another directory. */
@@ -131,13 +136,14 @@ bool loss_covers_key(const struct node *node, const struct placement *place, str
 bool loss_has_hole(const struct node *node, const struct placement *place, uint32_t member);
 /* Whether most replicas of the key have a hole there, so that no ballot succeeds. */
 bool loss_stops_key(const struct node *node, const struct placement *place);
-/* These three are for duty.h. */
+/* These four are for duty.h. */
+bool loss_lacks_unsynced_in(const struct node *node, uint16_t partition);
 bool loss_may_be_outdated(const struct node *node, uint16_t partition,
                           const struct keyspace *keyspace);
 bool loss_doubts_log_in(const struct node *node, uint16_t partition);
 bool loss_is_quarantined(const struct node *node, const struct placement *place, struct bytes key);
-/* The log ends in a broken record. */
-void loss_doubt_log(struct node *node);
+/* The log may have lost its last records. `why` is for the operator. */
+void loss_doubt_log(struct node *node, const char *why);
 /* Ends that doubt, if the node has compared with all replicas that are up. */
 void loss_review_log(struct node *node);
 

@@ -21,6 +21,7 @@ struct node;
     X(BAD_RANGE, DAMAGED, HOLE_IN_QUARANTINE, VOTES | WATERMARK)                                   \
     X(WRONG_TREE, DAMAGED, HOLE_WHOLE, VOTES | WATERMARK)                                          \
     X(OTHER_DIRECTORY, DAMAGED, HOLES_BY_NOTES, VOTES | PROMISES | WATERMARK)                      \
+    X(ROLLED_BACK, OLD_COPY, HOLES_BY_NOTES, VOTES | PROMISES | WATERMARK)                         \
     X(DAMAGED_TREES, DAMAGED, NO_HOLE, VOTES | WATERMARK)                                          \
     X(DAMAGED_HINTS, HINTS_LOST, NO_HOLE, VOTES)                                                   \
     X(DAMAGED_FLOOR, DAMAGED, NO_HOLE, 0)                                                          \

@@ -63,6 +63,8 @@ bool loss_hear_floor(struct node *node, uint32_t member, const struct peer_messa
         return false;
     if (node->identity.is_marked)
         note_first_directory(node, member);
+    if (peer->latest.told.directory != 0)
+        rollback_note_directory(node, member, peer->latest.told.directory);
     statement_weigh(&peer->latest.told, &node->replica->loss.holes.directories);
     return true;
 }

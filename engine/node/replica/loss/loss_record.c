@@ -17,27 +17,19 @@ void loss_load(struct node *node, struct bytes directories) {
         holes_decode(&loss->holes, self, &reader);
 }
 
-static uint64_t draw_directory(const struct node *node) {
-    return hash_mix(node->entropy, node->identity.incarnation) | 1;
-}
-
-/* A restored copy is a directory of its own, because the original may return too. */
-static void begin_restored(struct node *node) {
-    struct holes *holes = &node->replica->loss.holes;
-    directories_take_own(&holes->directories, holes->directories.self, draw_directory(node));
-    directories_renew(&holes->directories);
-    holes_replicas_changed(holes);
-    holes->is_restored = holes->ignores_others = holes->is_unsaved = true;
-    holes->has_heard_of_others = false;
+uint64_t loss_draw_directory(const struct node *node) {
+    uint64_t of_life = hash_mix(node->entropy, node->identity.incarnation);
+    return hash_mix(of_life, node->replica->loss.holes.directories.own) | 1;
 }
 
 void loss_begin(struct node *node) {
     struct loss_state *loss = &node->replica->loss;
     loss->holes.was_confirmed |= node->identity.is_valid;
     if (loss->starts_restored)
-        begin_restored(node);
+        holes_begin_restored(&loss->holes, loss_draw_directory(node));
     if (loss->doubts_log || store_log_end_is_in_doubt(node->store))
-        loss_doubt_log(node);
+        loss_doubt_log(node, "its log ends in a broken record: it votes once it has compared with "
+                             "the others");
     loss_note_news(node);
 }
 
@@ -49,7 +41,7 @@ void loss_rename_directory(struct node *node) {
     struct directories *known = &holes->directories;
     struct buffer unclaimed = {0};
     buffer_append(&unclaimed, buffer_bytes(&directories_own(known)->unclaimed));
-    directories_take_own(known, known->self, draw_directory(node));
+    directories_take_own(known, known->self, loss_draw_directory(node));
     directories_own(known)->unclaimed = unclaimed;
     directories_renew(known);
     holes->changes++;

@@ -12,11 +12,11 @@ static uint32_t keyspace_index(const struct node *node, const struct placement *
     return index;
 }
 
-/* --- a log that ends in a broken record ------------------------------------------------------- */
+/* --- a log that may have lost its end --------------------------------------------------------- */
 
 /* Only consensus is harmed by one lost copy: the next round would replace all others. Such a record
  * was most likely never acknowledged, so this is no hole, and needs no intact replica. */
-void loss_doubt_log(struct node *node) {
+void loss_doubt_log(struct node *node, const char *why) {
     struct trust *trust = &node->replica->trust;
     bool has_votes = false;
     for (uint32_t i = 0; i < node->keyspace_count; i++)
@@ -29,17 +29,14 @@ void loss_doubt_log(struct node *node) {
     if (!node->replica->loss.doubts_log)
         return;
     MARK(node, LOG_END_DOUBTED);
-    narrate(node, NOTE_WARNING,
-            "its log ends in a broken record: it votes once it has compared with the others");
+    narrate(node, NOTE_WARNING, why);
     node->replica->loss.holes.is_unsaved = true;
 }
 
 /* A torn record is the normal result of a power cut, so the node waits for no replica that is down.
  * It knows which are up by the time that it takes clients. */
-bool loss_doubts_log_in(const struct node *node, uint16_t partition) {
+static bool awaits_replica_that_is_up(const struct node *node, uint16_t partition) {
     const struct trust *trust = &node->replica->trust;
-    if (!node->replica->loss.doubts_log || !trust_must_sync(trust, partition))
-        return false;
     uint32_t awaited = trust_awaited(trust, partition);
     for (uint32_t place = 0; awaited >> place != 0; place++) {
         uint32_t member = trust_replicas(trust, partition)->members[place];
@@ -48,7 +45,22 @@ bool loss_doubts_log_in(const struct node *node, uint16_t partition) {
         if ((awaited >> place & 1) != 0 && (is_up || !node->takes_clients))
             return true;
     }
-    return trust->partitions[partition].synced == 0;
+    return false;
+}
+
+bool loss_doubts_log_in(const struct node *node, uint16_t partition) {
+    const struct trust *trust = &node->replica->trust;
+    return node->replica->loss.doubts_log && trust_must_sync(trust, partition) &&
+           (awaits_replica_that_is_up(node, partition) || trust->partitions[partition].synced == 0);
+}
+
+/* No session ends on a full disk or without anti-entropy, and reads must not wait for ever. */
+bool loss_lacks_unsynced_in(const struct node *node, uint16_t partition) {
+    return node->replica->loss.lacks_unsynced &&
+           trust_must_sync(&node->replica->trust, partition) &&
+           node->config.anti_entropy_interval.nanoseconds > 0 &&
+           store_condition(node->store) != STORE_CONDITION_FULL &&
+           awaits_replica_that_is_up(node, partition);
 }
 
 void loss_review_log(struct node *node) {
@@ -60,7 +72,7 @@ void loss_review_log(struct node *node) {
         if (loss_doubts_log_in(node, trust->own.items[i]))
             return;
     }
-    loss->doubts_log = false;
+    loss->doubts_log = loss->lacks_unsynced = false;
     loss->holes.is_unsaved = true;
 }
 

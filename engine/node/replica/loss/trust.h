@@ -45,7 +45,7 @@ enum trust_duty { TRUST_READS, TRUST_MOVE, TRUST_WATERMARK };
     X(REPLICAS_LEAVE, "before replicas leave that may have the only copies of a write")            \
     X(ONLY_REPLICA, "as the only replica so far")                                                  \
     X(DATA_RETURNS, "to get back what it has lost")                                                \
-    X(BROKEN_LOG, "before it votes, because its log has ended in a broken record")                 \
+    X(BROKEN_LOG, "before it votes, because it may have lost the end of its log")                  \
     X(HINTS_LEAVE, "before a leaving node takes its hints along")                                  \
     /* Only why a dead member is still needed: */                                                  \
     X(RESTARTED, "after a restart that may have cost it writes")                                   \

@@ -1,0 +1,244 @@
+#include "engine/node/replica/loss/rollback.h"
+
+#include "engine/base/mark.h"
+#include "engine/base/min_max.h"
+#include "engine/node/core/narration.h"
+#include "engine/node/peers/peers.h"
+#include "engine/node/replica/replica_state.h"
+
+/* The record grows with the members, so larger clusters save it less often. So does a node whose
+ * disk has a queue of writes. */
+enum {
+    SAVE_EVERY_MILLISECONDS = 100,
+    MEMBERS_PER_INTERVAL = 8,
+    BUSY_INTERVALS = 10,
+    BUSY_QUEUE = 16
+};
+
+static struct peer_positions *positions_of(const struct node *node, uint32_t member) {
+    return &loss_peer_of(&node->replica->loss, member)->positions;
+}
+
+static uint32_t own_directory(const struct node *node) {
+    return (uint32_t)node->replica->loss.holes.directories.own;
+}
+
+static void put_positions(const struct node *node, uint32_t member, struct buffer *to) {
+    const struct peer_positions *kept = positions_of(node, member);
+    for (uint32_t i = 0; i < kept->count; i++) {
+        buffer_put_u64(to, node->member_ids[member]);
+        log_position_encode(&kept->of[i], to);
+    }
+}
+
+/* --- the record ------------------------------------------------------------------------------- */
+
+void rollback_load(struct node *node, struct bytes saved) {
+    struct rollback *rollback = &node->replica->rollback;
+    struct reader reader =
+        reader_of(node->replica->loss.starts_restored ? (struct bytes){0} : saved);
+    own_lives_decode(&rollback->lives, &reader);
+    own_lives_begin(&rollback->lives, node->identity.incarnation, store_written(node->store));
+    while (reader.left > 0 && !reader.failed) {
+        uint32_t member = member_of_id(node, reader_u64(&reader));
+        struct log_position position = log_position_decode(&reader);
+        if (!reader.failed && member != MEMBER_NONE)
+            (void)peer_positions_merge(positions_of(node, member), &position, false);
+    }
+    rollback->is_possible = !store_was_born(node->store) && cluster_allows(node, PROTOCOL_DEFAULTS);
+    rollback_save_again(node);
+}
+
+/* Later changes wait until the life is durable, or a slow disk would never get that far. */
+void rollback_save(struct node *node) {
+    struct rollback *rollback = &node->replica->rollback;
+    struct buffer body = {0};
+    if (!rollback->is_unsaved || rollback->record == LIFE_IS_STAGED ||
+        !cluster_allows(node, PROTOCOL_DEFAULTS))
+        return;
+    own_lives_encode(&rollback->lives, &body);
+    for (uint32_t member = 0; members_next(node, &member); member++)
+        put_positions(node, member, &body);
+    records_stage(&node->replica->records, NODE_RECORD_POSITIONS, buffer_bytes(&body));
+    buffer_deinit(&body);
+    if (rollback->record == LIFE_IS_UNSAVED) {
+        records_want_sync(&node->replica->records);
+        rollback->record = LIFE_IS_STAGED;
+    }
+    size_t queued = node->replica->written.count + node->replica->durable.count;
+    uint64_t intervals =
+        (queued > BUSY_QUEUE ? BUSY_INTERVALS : 1) + members_count(node) / MEMBERS_PER_INTERVAL;
+    rollback->saves_at =
+        instant_after(node->now, duration_of_milliseconds(intervals * SAVE_EVERY_MILLISECONDS));
+    rollback->is_unsaved = false;
+}
+
+void rollback_save_again(struct node *node) {
+    node->replica->rollback.is_unsaved = true;
+    rollback_save(node);
+}
+
+/* The writes of other nodes must not use up the reserve of a full disk. */
+static void save_if_due(struct node *node) {
+    if (instant_reached(node->now, node->replica->rollback.saves_at) &&
+        store_condition(node->store) != STORE_CONDITION_FULL)
+        rollback_save(node);
+}
+
+/* --- the node's own position ------------------------------------------------------------------ */
+
+static bool is_life_durable(struct node *node) {
+    struct rollback *rollback = &node->replica->rollback;
+    if (rollback->record == LIFE_IS_UNSAVED)
+        rollback_save(node);
+    else if (rollback->record == LIFE_IS_STAGED &&
+             records_is_durable(&node->replica->records, NODE_RECORD_POSITIONS,
+                                store_durable(node->store)))
+        rollback->record = LIFE_IS_DURABLE;
+    return rollback->record == LIFE_IS_DURABLE;
+}
+
+/* Promises count as data, because the ceiling is all that the disk has of them. */
+void rollback_refresh(struct node *node) {
+    struct rollback *rollback = &node->replica->rollback;
+    if (node->member_places == 1 || (rollback->record != LIFE_IS_DURABLE && !is_life_durable(node)))
+        return;
+    const struct own_life *life = &rollback->lives.of[rollback->lives.count - 1];
+    uint64_t last =
+        max_u64(rollback->last_write, node->replica->records.list[NODE_RECORD_CEILING].sequence);
+    struct log_position now = {.directory = own_directory(node),
+                               .incarnation = life->incarnation,
+                               .synced = min_u64(last, store_durable(node->store)),
+                               .written = min_u64(last, store_written(node->store))};
+    now.written = max_u64(now.written, now.synced);
+    if (now.written == rollback->own.written && now.synced == rollback->own.synced &&
+        log_position_is_of_life(&now, &rollback->own))
+        return;
+    rollback->own = now;
+    buffer_clear(&node->peers->position);
+    log_position_encode(&now, &node->peers->position);
+    node->peers->position_changes++;
+}
+
+void rollback_on_heartbeat(struct node *node) {
+    rollback_refresh(node);
+    save_if_due(node);
+}
+
+/* --- what peers tell -------------------------------------------------------------------------- */
+
+bool rollback_hear(struct node *node, uint32_t member, struct bytes position) {
+    struct reader reader = reader_of(position);
+    struct log_position told = log_position_decode(&reader);
+    if (!reader_finished(&reader))
+        return false;
+    if (peer_positions_merge(positions_of(node, member), &told, true)) {
+        node->replica->rollback.is_unsaved = true;
+        save_if_due(node);
+    }
+    return true;
+}
+
+void rollback_note_directory(struct node *node, uint32_t member, uint64_t directory) {
+    struct log_position met = {.directory = (uint32_t)directory};
+    node->replica->rollback.is_unsaved |=
+        peer_positions_merge(positions_of(node, member), &met, true);
+}
+
+void rollback_tell_all(const struct node *node, uint32_t member, bool is_new_link,
+                       struct buffer *to) {
+    if (!cluster_allows(node, PROTOCOL_DEFAULTS))
+        return;
+    put_positions(node, member, to);
+    for (uint32_t other = 0; is_new_link && members_next(node, &other); other++) {
+        if (other != member && node->replica->trust.peers[other].shares)
+            put_positions(node, other, to);
+    }
+}
+
+static void lose_writes(struct node *node, const char *why) {
+    MARK(node, ROLLBACK_NOTICED);
+    narrate(node, NOTE_WARNING, why);
+    replica_note_loss(node, LOSS_ROLLED_BACK, TRUST_ALL_PARTITIONS);
+    loss_note_news(node);
+    rollback_refresh(node);
+}
+
+static void check_own(struct node *node, const struct log_position *told) {
+    struct loss_state *loss = &node->replica->loss;
+    if (told->directory != own_directory(node)) {
+        if (!loss->holes.is_restored)
+            return;
+        holes_miss_original(&loss->holes);
+        lose_writes(node,
+                    "was restored into a cluster that has gone on, and refills from the others");
+        return;
+    }
+    switch (own_lives_check(&node->replica->rollback.lives, told, store_written(node->store))) {
+    case LOG_IS_WHOLE:
+        break;
+    case LOG_LACKS_UNSYNCED:
+        loss_doubt_log(node, "hears that its log has lost writes which were not synced: it answers "
+                             "once it has compared with the others");
+        loss->lacks_unsynced = loss->doubts_log;
+        loss_note_news(node);
+        rollback_save_again(node);
+        break;
+    case LOG_IS_ROLLED_BACK:
+        holes_roll_back(&loss->holes, loss_draw_directory(node));
+        lose_writes(node, "hears that its disk has gone back to an earlier state, and refills from "
+                          "the others");
+        break;
+    }
+}
+
+/* The member may have vouched for its data without knowing of that life. */
+static void pass_on(struct node *node, uint32_t member) {
+    struct loss_state *loss = &node->replica->loss;
+    if (loss->holes.count > 0) {
+        holes_forget_sessions(&loss->holes);
+        trust_void_sessions(&node->replica->trust, member);
+    }
+    loss_peer_of(loss, member)->told_digest = 0;
+    loss_peer_of(loss, member)->is_due = true;
+    loss_note_news(node);
+}
+
+bool rollback_hear_all(struct node *node, struct bytes positions) {
+    for (struct reader reader = reader_of(positions); reader.left > 0;) {
+        uint32_t member = member_of_id(node, reader_u64(&reader));
+        struct log_position told = log_position_decode(&reader);
+        if (reader.failed)
+            return false;
+        if (member == MEMBER_NONE)
+            continue;
+        struct peer_positions *kept = positions_of(node, member);
+        if (is_self(node, member)) {
+            check_own(node, &told);
+        } else if (peer_positions_merge(kept, &told, false)) {
+            node->replica->rollback.is_unsaved = true;
+            bool is_of_present_life = node->peers->members[member]->has_told_floor &&
+                                      log_position_is_of_life(&told, &kept->of[0]);
+            if (!is_of_present_life)
+                pass_on(node, member);
+        }
+    }
+    return true;
+}
+
+/* A silent replica counts as down once the node has waited for it, and takes clients. */
+bool rollback_awaits_replica(const struct node *node, uint16_t partition) {
+    const struct replica_set *set = trust_replicas(&node->replica->trust, partition);
+    if (!node->replica->rollback.is_possible)
+        return false;
+    for (uint32_t place = 0; replica_set_next_other(set, &place); place++) {
+        uint32_t member = set->members[place];
+        const struct peer *peer = node->peers->members[member];
+        bool is_up = node->takes_clients ? peer->phase == PEER_READY &&
+                                               membership_is_usable(node->membership, member)
+                                         : peer->phase != PEER_AWAY || peer->accepted != NULL;
+        if (is_up && !peer->has_told_floor)
+            return true;
+    }
+    return false;
+}
