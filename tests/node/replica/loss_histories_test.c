@@ -1,9 +1,11 @@
 /* Runs the rule for lost data (holes.h) through every history of one partition. Nodes stop and
- * start, take a write, compare, lose a disk, run without their volume, and get it back. The last
- * replica may hand its place to another node. Nodes that are up have met.
+ * start, take a write, compare, lose a disk, run without their volume, get it back, and go back to
+ * a snapshot or a backup. All volumes may be absent at once, and the operator accepts reports. The
+ * last replica may hand its place to another node. Nodes that are up have met.
  *
- * No history may lose the write in silence, or report a loss without a cause. A failure prints its
- * steps. With a number as its argument, the program tries so many lost or absent disks. */
+ * No history may lose the write in silence, or report a loss without a cause, and the right volumes
+ * end a report. A failure prints its steps. With a number as its argument, the program tries so
+ * many faults. */
 #include "engine/base/bits.h"
 #include "engine/base/hash.h"
 #include "engine/base/id_map.h"
@@ -18,12 +20,19 @@
 
 #include <cmocka.h>
 
-enum { NODES = 4, DOWN_MAX = 2, FIRST_DIRECTORY = 1, ROUNDS_TO_SETTLE = 6 };
+enum { NODES = 4, DOWN_MAX = 2, FIRST_DIRECTORY = 1, ROUNDS_TO_SETTLE = 6, SWAPS_MAX = 2 };
+enum { AFTER_COPY = 31 }; /* as a writer: the directory, after it was copied */
 enum phase { BEFORE, FILLING, JOINT, AFTER };
+/* ORDINARY is a conditional write on any key, and PLAIN a write that takes no ballot there. Below
+ * cluster version 14, EVENTUAL keyspaces have no ballots at all. */
+enum write { LINEARIZABLE, ORDINARY, PLAIN, EVENTUAL };
+/* Beside lost and absent disks. After SWAPS, a directory that is taken away may return too. */
+enum events { MOVES = 1, SNAPSHOTS = 2, BACKUPS = 4, ACCEPTS = 8, SWAPS = 16, ALL_ABSENT = 32 };
 
 static struct shape {
     uint8_t nodes, n, w, faults;
-    bool has_votes, moves;
+    enum write write;
+    uint32_t events;
 } shape;
 static uint8_t faults_asked;
 
@@ -32,15 +41,22 @@ static uint8_t faults_asked;
 /* `rule` is a number in `rules`. Only the model knows `has_write` and `is_behind`. */
 struct disk {
     uint32_t rule;
-    uint8_t id, phase, must_compare, has_write, is_behind, unused[3];
+    uint8_t id, phase, must_compare, has_write, is_behind, is_confirmed;
+    uint8_t copy;      /* SNAPSHOTS or BACKUPS, until it has noticed that it is one */
+    uint8_t next_id;   /* of a copy */
+    uint8_t remembers; /* the nodes of which it has a log position that their copy lacks */
+    uint8_t unused[3];
 };
 struct member {
     struct disk disk, shelf;
-    uint8_t is_up, compared, writer, unused; /* `writer`: its directory that took the write */
+    uint8_t is_up, compared, swaps;
+    uint8_t writer;    /* its directory that took the write */
+    uint8_t of_record; /* its directory that was whole last, while all nodes were up */
+    uint8_t unused[3];
 };
 struct state {
     struct member of[NODES];
-    uint8_t faults, phase, had_cause, unused;
+    uint8_t faults, phase, had_cause, is_accepted;
 };
 struct visit {
     struct state state;
@@ -121,7 +137,23 @@ static uint32_t replicas_in(uint32_t phase) {
     return replicas_before(phase) | replicas_after(phase);
 }
 
-enum event { HEARS, ENDS_SESSION, RESTARTS, GETS_MAP, REVIEWS };
+static bool takes_ballot(void) {
+    return shape.write <= ORDINARY;
+}
+
+/* With the last three, `peer` is the id of a new directory. */
+enum event {
+    HEARS,
+    ENDS_SESSION,
+    RESTARTS,
+    GETS_MAP,
+    REVIEWS,
+    GETS_ACCEPTANCE,
+    HEARS_OF_LIFE,
+    IS_RESTORED,
+    MISSES_ORIGINAL,
+    ROLLS_BACK,
+};
 struct call {
     uint32_t event, node, peer, phase, is_compared;
     uint32_t rules[NODES]; /* 0: that node is down */
@@ -136,7 +168,8 @@ static struct partition_view view_of(const struct call *call, const struct holes
                   {call->phase == JOINT ? replicas_after(JOINT) : 0, shape.w}},
         .is_replica = (replicas_in(call->phase) & self) != 0,
         .is_next = (replicas_in(call->phase) & ~replicas_before(call->phase) & self) != 0,
-        .has_votes = shape.has_votes};
+        .has_votes = shape.write != EVENTUAL,
+        .is_linearizable = shape.write == LINEARIZABLE};
     EACH(i) {
         told[i] = (struct statement){.member = i + 1};
         up += call->rules[i] != 0;
@@ -156,7 +189,19 @@ static uint32_t perform(const struct call *call) {
     struct holes holes = thaw(call->rules[call->node], call->node);
     struct statement told[NODES];
     struct partition_view view = view_of(call, &holes, told);
-    bool compares = call->event == HEARS && holes_hear(&holes, &told[call->peer], shape.has_votes);
+    bool compares = call->event >= IS_RESTORED ||
+                    (call->event == HEARS &&
+                     holes_hear(&holes, &told[call->peer], shape.write == LINEARIZABLE));
+    if (call->event == GETS_ACCEPTANCE && holes.open > 0 && !holes_review(&holes, &view))
+        holes_accept(&holes, 0, 1);
+    if (call->event == HEARS_OF_LIFE)
+        holes_forget_sessions(&holes);
+    if (call->event == IS_RESTORED)
+        holes_begin_restored(&holes, call->peer);
+    if (call->event == MISSES_ORIGINAL)
+        holes_miss_original(&holes);
+    if (call->event == ROLLS_BACK)
+        holes_roll_back(&holes, call->peer);
     if (call->event == ENDS_SESSION)
         holes_note_session(&holes, &view, call->peer, &told[call->peer]);
     if (call->event == RESTARTS)
@@ -165,7 +210,7 @@ static uint32_t perform(const struct call *call) {
         holes_replicas_changed(&holes);
     view = view_of(call, &holes, told);
     view.is_compared &= !compares;
-    if (holes.open > 0)
+    if (holes.open > 0 || call->event == GETS_ACCEPTANCE)
         compares |= holes_review(&holes, &view);
     return 2 * freeze(&holes) + compares;
 }
@@ -216,30 +261,74 @@ static void follow_map(struct state *state, uint32_t node, bool was_up) {
     call_rule(state, GETS_MAP, node, node);
 }
 
+/* As log_positions.h does, which has tests of its own. */
+static void exchange_positions(struct state *state) {
+    uint8_t remembered = 0;
+    EACH(i) remembered |= state->of[i].is_up ? state->of[i].disk.remembers : 0;
+    EACH(i) {
+        struct disk *disk = &state->of[i].disk;
+        if (!state->of[i].is_up)
+            continue;
+        if ((remembered & ~disk->remembers & ~(1U << i)) != 0)
+            call_rule(state, HEARS_OF_LIFE, i, i);
+        disk->remembers = (uint8_t)(remembered & ~(1U << i));
+        if (disk->copy == 0 || (remembered >> i & 1) == 0)
+            continue;
+        call_rule(state, disk->copy == BACKUPS ? MISSES_ORIGINAL : ROLLS_BACK, i, disk->next_id);
+        disk->id = disk->next_id;
+        disk->copy = disk->next_id = 0;
+    }
+}
+
+/* The node has stored the write, and all that are up hear of that. */
+static void advance_log(struct state *state, uint32_t node) {
+    EACH(i) {
+        if (state->of[node].shelf.copy != 0 && state->of[i].is_up && i != node)
+            state->of[i].disk.remembers |= (uint8_t)(1U << node);
+    }
+}
+
+/* Empty directories take no notice of each other until one has met a confirmed member. */
+static bool confirm(struct state *state) {
+    bool is_confirmed = false;
+    EACH(i) is_confirmed |= state->of[i].is_up && state->of[i].disk.is_confirmed;
+    EACH(i) state->of[i].disk.is_confirmed |= state->of[i].is_up && is_confirmed;
+    return is_confirmed;
+}
+
 static void meet(struct state *state) {
     struct state before;
+    if (!confirm(state))
+        return;
     do {
         before = *state;
         EACH(i) EACH(j) {
             if (state->of[i].is_up && state->of[j].is_up)
                 call_rule(state, i == j ? REVIEWS : HEARS, i, j);
         }
+        exchange_positions(state);
     } while (memcmp(&before, state, sizeof before) != 0);
     uint32_t behind = 0;
     EACH(i) {
-        if (bits_count(nodes_up(state)) == shape.nodes && is_whole(state, i))
-            state->of[i].disk.is_behind = false;
+        if (bits_count(nodes_up(state)) == shape.nodes && is_whole(state, i)) {
+            state->of[i].disk.is_behind = state->of[i].disk.copy == SNAPSHOTS;
+            state->of[i].of_record = (shape.events & SWAPS) != 0 ? state->of[i].disk.id : 0;
+        }
         behind |= (uint32_t)state->of[i].disk.is_behind << i;
     }
-    state->had_cause |= bits_count(behind & replicas_before(state->phase)) >= shape.w;
+    state->had_cause =
+        behind != 0 &&
+        (state->had_cause || bits_count(behind & replicas_before(state->phase)) >= shape.w);
 }
 
 static bool compare(struct state *state, uint32_t node, uint32_t peer) {
     struct member *member = &state->of[node];
     uint32_t others = replicas_in(state->phase) & ~(1U << node);
-    if (!member->is_up || !member->disk.must_compare ||
+    if (!member->is_up || !member->disk.must_compare || !member->disk.is_confirmed ||
         ((others & nodes_up(state) & ~(uint32_t)member->compared) >> peer & 1) == 0)
         return false;
+    if (member->disk.has_write != state->of[peer].disk.has_write)
+        advance_log(state, member->disk.has_write ? peer : node);
     member->disk.has_write |= state->of[peer].disk.has_write;
     state->of[peer].disk.has_write = member->disk.has_write;
     member->compared |= (uint8_t)(1U << peer);
@@ -264,11 +353,16 @@ static void give_empty_disk(struct state *state, uint32_t node, uint8_t id) {
     directories_take_own(&holes.directories, node + 1, id);
     holes.was_confirmed = id == FIRST_DIRECTORY;
     state->of[node].disk =
-        (struct disk){.rule = freeze(&holes), .id = id, .phase = state->phase, .is_behind = true};
+        (struct disk){.rule = freeze(&holes),
+                      .id = id,
+                      .phase = state->phase,
+                      .is_behind = true,
+                      .is_confirmed = id == FIRST_DIRECTORY || (shape.events & ALL_ABSENT) == 0};
 }
 
 static bool move_on(struct state *state) {
-    if (!shape.moves || state->phase == AFTER || bits_count(nodes_up(state)) < shape.nodes)
+    if ((shape.events & MOVES) == 0 || state->phase == AFTER ||
+        bits_count(nodes_up(state)) < shape.nodes)
         return false;
     EACH(i) {
         bool leaves = (replicas_after(FILLING) >> i & 1) == 0;
@@ -289,7 +383,8 @@ static bool is_quorum(const struct state *state, uint32_t nodes) {
     bool is = (nodes & ~(up & replicas_in(state->phase))) == 0 && bits_count(up) > 1 &&
               bits_count(nodes & was) == shape.w &&
               bits_count(nodes & replicas_after(state->phase)) == shape.w;
-    EACH(i) is &= !shape.has_votes || ((nodes & was) >> i & 1) == 0 || is_whole(state, i);
+    EACH(i) is &= (nodes >> i & 1) == 0 || state->of[i].disk.is_confirmed;
+    EACH(i) is &= !takes_ballot() || ((nodes & was) >> i & 1) == 0 || is_whole(state, i);
     return is;
 }
 
@@ -299,13 +394,17 @@ static uint32_t holders(const struct state *state) {
     return nodes;
 }
 
-/* Whether these nodes know all directories that took the write. If no disk is left that does, the
- * loss lies outside the fault model. */
+/* Whether these nodes know all directories that took the write, and that copies lack it. If no
+ * disk is left that does, the loss lies outside the fault model. */
 static bool know_writers(const struct state *state, uint32_t nodes) {
     bool know = true;
     EACH(i) {
         uint32_t known = 1;
-        EACH(j) known |= (nodes >> j & 1) != 0 ? rule_of(state, j)->known[i] : 0;
+        EACH(j) {
+            if ((nodes >> j & 1) != 0)
+                known |= rule_of(state, j)->known[i] | (state->of[j].disk.remembers >> i & 1U)
+                                                           << AFTER_COPY;
+        }
         know &= (known >> state->of[i].writer & 1) != 0;
     }
     return know;
@@ -313,7 +412,11 @@ static bool know_writers(const struct state *state, uint32_t nodes) {
 
 static const char *judge_settled(struct state state) {
     bool reports = false, is_stuck = false, is_known = know_writers(&state, ~0U);
+    bool has_right_volumes = shape.write == LINEARIZABLE;
+    EACH(i) has_right_volumes &= state.of[i].disk.id == state.of[i].of_record;
     EACH(i) start(&state, i);
+    if (!confirm(&state))
+        return NULL;
     meet(&state);
     for (uint32_t round = 0; round < ROUNDS_TO_SETTLE; round++) {
         EACH(i) EACH(j) {
@@ -325,11 +428,14 @@ static const char *judge_settled(struct state state) {
         reports |= rule_of(&state, i)->hole.reported != 0;
         is_stuck |= !is_whole(&state, i);
     }
+    if (reports && has_right_volumes)
+        return "a report that outlasts the return of the right volumes";
     if (reports)
         return state.had_cause ? NULL : "a report without a cause";
     if (is_stuck)
         return "a hole that neither closes nor is reported";
-    return (holders(&state) & replicas_in(state.phase)) == 0 && is_known ? "a silent loss" : NULL;
+    bool is_lost = (holders(&state) & replicas_in(state.phase)) == 0;
+    return is_lost && is_known && !state.is_accepted ? "a silent loss" : NULL;
 }
 
 /* --- the search ------------------------------------------------------------------------------- */
@@ -337,7 +443,8 @@ static const char *judge_settled(struct state state) {
 /* With fewer faults than nodes, some disk always knows every first directory. */
 static void forget_details(struct state *state) {
     EACH(i) {
-        if (state->of[i].writer == FIRST_DIRECTORY && shape.faults < shape.nodes)
+        if (state->of[i].writer == FIRST_DIRECTORY && shape.faults < shape.nodes &&
+            (shape.events & ALL_ABSENT) == 0)
             state->of[i].writer = 0;
     }
 }
@@ -365,14 +472,61 @@ static void try_sessions(const struct state *now, uint32_t at, uint32_t node) {
         reach(next, at, 1U << node, "compares with all");
 }
 
+static void take_from_shelf(struct state *state, uint32_t node) {
+    struct member *member = &state->of[node];
+    member->disk = member->shelf;
+    member->disk.is_behind = true;
+    member->shelf = (struct disk){0};
+    if (member->disk.copy != BACKUPS)
+        return;
+    member->is_up = true;
+    call_rule(state, IS_RESTORED, node, member->disk.next_id);
+    member->is_up = member->disk.remembers = 0;
+    member->disk.id = member->disk.next_id;
+}
+
+/* Every position counts against a backup, but only a later one against a snapshot. */
+static void try_copy(const struct state *now, uint32_t at, uint32_t node, uint8_t kind) {
+    struct state next = *now;
+    struct member *member = &next.of[node];
+    if ((shape.events & kind) == 0 || now->faults == 0 || member->shelf.id != 0 ||
+        member->disk.id != FIRST_DIRECTORY || member->disk.copy != 0)
+        return;
+    call_rule(&next, RESTARTS, node, node);
+    member->shelf = member->disk;
+    member->disk = now->of[node].disk;
+    member->compared = now->of[node].compared;
+    member->shelf.copy = kind;
+    member->shelf.next_id = (uint8_t)(FIRST_DIRECTORY + next.faults--);
+    EACH(i) {
+        struct disk *disk = &next.of[i].disk;
+        if (kind == BACKUPS && i != node && (rule_of(now, i)->known[node] >> FIRST_DIRECTORY & 1))
+            disk->remembers |= (uint8_t)(1U << node);
+    }
+    reach(next, at, 1U << node, kind == BACKUPS ? "is backed up" : "has a snapshot taken");
+}
+
+/* Only the write that the node lacks is given up. The next one counts again. */
+static void try_acceptance(const struct state *now, uint32_t at, uint32_t node) {
+    struct state next = *now;
+    if ((shape.events & ACCEPTS) == 0 || !now->of[node].is_up || now->of[node].disk.must_compare ||
+        rule_of(now, node)->hole.reported == 0)
+        return;
+    next.is_accepted |= !now->of[node].disk.has_write;
+    call_rule(&next, GETS_ACCEPTANCE, node, node);
+    reach(next, at, 1U << node, "has its loss accepted");
+}
+
 static void try_disks(const struct state *now, uint32_t at, uint32_t node) {
     struct state next = *now;
     struct member *member = &next.of[node];
-    if (member->shelf.id != 0) {
-        member->disk = member->shelf;
-        member->disk.is_behind = true;
-        member->shelf = (struct disk){0};
-        reach(next, at, 1U << node, "gets its volume back");
+    bool may_swap = (shape.events & SWAPS) == 0 ||
+                    (now->faults == 0 && !now->of[node].disk.is_behind) || member->swaps > 0;
+    if (member->shelf.id != 0 && may_swap) {
+        take_from_shelf(&next, node);
+        if ((shape.events & SWAPS) != 0 && ++member->swaps < SWAPS_MAX)
+            member->shelf = now->of[node].disk;
+        reach(next, at, 1U << node, "gets its other disk back");
     }
     if (now->faults == 0)
         return;
@@ -389,22 +543,27 @@ static void try_disks(const struct state *now, uint32_t at, uint32_t node) {
 static const char *try_writes(const struct state *now, uint32_t at) {
     for (uint32_t nodes = 1; nodes < 1U << shape.nodes; nodes++) {
         struct state next = *now;
-        uint32_t behind = 0;
+        uint32_t behind = 0, snapshots = 0;
         if (!is_quorum(now, nodes))
             continue;
         EACH(i) behind |= (uint32_t)now->of[i].disk.is_behind << i;
-        /* A quorum of outdated disks that has met nobody else cannot know. */
-        if (shape.has_votes && (holders(now) & nodes) == 0) {
-            if ((nodes & replicas_before(now->phase) & ~behind) != 0 ||
+        EACH(i) snapshots |= (uint32_t)(now->of[i].disk.copy == SNAPSHOTS) << i;
+        /* A snapshot, or a quorum of outdated disks, cannot know before another node tells it. */
+        if (takes_ballot() && !now->is_accepted && (holders(now) & nodes) == 0) {
+            if (((nodes & replicas_before(now->phase) & ~behind) != 0 && snapshots == 0) ||
                 know_writers(now, nodes_up(now)))
                 return "a quorum votes without the write";
             continue;
         }
         EACH(i) {
             next.of[i].disk.has_write = nodes >> i & 1;
-            next.of[i].writer = next.of[i].disk.has_write ? next.of[i].disk.id : 0;
+            uint8_t writer = next.of[i].shelf.copy != 0 ? AFTER_COPY : next.of[i].disk.id;
+            next.of[i].writer = next.of[i].disk.has_write ? writer : 0;
             next.of[i].shelf.has_write = false;
+            if (next.of[i].disk.has_write)
+                advance_log(&next, i);
         }
+        next.is_accepted = false;
         reach(next, at, nodes, "take a write");
     }
     return NULL;
@@ -417,6 +576,11 @@ static const char *expand(uint32_t at) {
         reach(next, at, 0, "the move goes on");
     EACH(i) {
         try_sessions(&now, at, i);
+        try_acceptance(&now, at, i);
+        if (now.of[i].is_up) {
+            try_copy(&now, at, i, SNAPSHOTS);
+            try_copy(&now, at, i, BACKUPS);
+        }
         next = now;
         (now.of[i].is_up ? stop : start)(&next, i);
         if (shape.nodes - bits_count(nodes_up(&next)) <= DOWN_MAX)
@@ -440,18 +604,31 @@ static void print_backwards(uint32_t at) {
     }
 }
 
-static void try_all_histories(struct shape chosen) {
-    struct state first = {.faults = faults_asked != 0 ? faults_asked : chosen.faults};
-    const char *problem = NULL;
-    uint32_t at = 0, reports = 0;
-    shape = chosen;
-    shape.faults = first.faults;
-    *LIST_ADD(&rules) = (struct rule){0};
+static struct state first_state(void) {
+    struct state first = {.faults = shape.faults};
     EACH(i) {
         give_empty_disk(&first, i, FIRST_DIRECTORY);
         first.of[i].is_up = true;
         first.of[i].disk.has_write = first.of[i].writer = i < shape.n;
     }
+    meet(&first);
+    EACH(i) {
+        if ((shape.events & ALL_ABSENT) == 0)
+            break;
+        first.of[i].shelf = first.of[i].disk;
+        give_empty_disk(&first, i, (uint8_t)(FIRST_DIRECTORY + shape.faults + 1));
+        compare_anew(&first, i);
+    }
+    return first;
+}
+
+static void try_all_histories(struct shape chosen) {
+    const char *problem = NULL;
+    uint32_t at = 0, reports = 0;
+    shape = chosen;
+    shape.faults = faults_asked != 0 ? faults_asked : chosen.faults;
+    *LIST_ADD(&rules) = (struct rule){0};
+    struct state first = first_state();
     for (reach(first, 0, 0, ""); at < visits.count && (problem = expand(at)) == NULL; at++)
         reports += rule_of(&visits.items[at].state, 0)->hole.reported;
     printf("%u states, %u with a report\n", visits.count, reports);
@@ -466,19 +643,31 @@ static void try_all_histories(struct shape chosen) {
     id_map_deinit(&numbers);
     if (problem != NULL)
         fail_msg("%s", problem);
-    assert_int_equal(reports > 0, first.faults >= shape.w);
+    assert_int_equal(reports > 0, first.faults >= shape.w || (shape.events & ALL_ABSENT) != 0);
 }
 
 #define HISTORIES(X)                                                                               \
-    X(a_linearizable_key_on_three_replicas, 3, 3, 2, 2, true, false)                               \
-    X(an_eventual_key_on_three_replicas, 3, 3, 2, 2, false, false)                                 \
-    X(an_eventual_key_that_all_three_acknowledge, 3, 3, 3, 2, false, false)                        \
-    X(an_eventual_key_on_two_replicas, 3, 2, 2, 2, false, false)                                   \
-    X(a_linearizable_key_on_one_replica_that_moves, 3, 1, 1, 2, true, true)                        \
-    X(an_eventual_key_on_one_replica_that_moves, 3, 1, 1, 2, false, true)                          \
-    X(an_eventual_key_on_two_replicas_that_moves, 3, 2, 2, 1, false, true)                         \
-    X(a_linearizable_key_on_three_replicas_that_moves, 4, 3, 2, 1, true, true)                     \
-    X(an_eventual_key_on_three_replicas_that_moves, 4, 3, 2, 1, false, true)
+    X(a_linearizable_key_on_three_replicas, 3, 3, 2, 2, LINEARIZABLE, ACCEPTS)                     \
+    X(a_lock_on_an_ordinary_key, 3, 3, 2, 2, ORDINARY, ACCEPTS)                                    \
+    X(a_plain_write_on_three_replicas, 3, 3, 2, 2, PLAIN, ACCEPTS)                                 \
+    X(an_eventual_key_on_three_replicas, 3, 3, 2, 2, EVENTUAL, 0)                                  \
+    X(a_plain_write_that_all_three_acknowledge, 3, 3, 3, 2, PLAIN, 0)                              \
+    X(a_plain_write_on_two_replicas, 3, 2, 2, 2, PLAIN, 0)                                         \
+    X(a_linearizable_key_with_snapshots, 3, 3, 2, 2, LINEARIZABLE, SNAPSHOTS)                      \
+    X(a_linearizable_key_with_backups, 3, 3, 2, 2, LINEARIZABLE, BACKUPS)                          \
+    X(an_ordinary_lock_with_snapshots, 3, 3, 2, 2, ORDINARY, SNAPSHOTS)                            \
+    X(an_ordinary_lock_with_backups, 3, 3, 2, 2, ORDINARY, BACKUPS)                                \
+    X(a_plain_write_with_snapshots, 3, 3, 2, 2, PLAIN, SNAPSHOTS)                                  \
+    X(a_plain_write_with_backups, 3, 3, 2, 2, PLAIN, BACKUPS)                                      \
+    X(a_linearizable_key_on_swapped_volumes, 3, 3, 2, 2, LINEARIZABLE, SWAPS)                      \
+    X(a_linearizable_key_without_any_volume, 3, 3, 2, 0, LINEARIZABLE, ALL_ABSENT | ACCEPTS)       \
+    X(an_ordinary_lock_without_any_volume, 3, 3, 2, 0, ORDINARY, ALL_ABSENT | ACCEPTS)             \
+    X(a_linearizable_key_on_one_replica_that_moves, 3, 1, 1, 2, LINEARIZABLE, MOVES)               \
+    X(a_plain_write_on_one_replica_that_moves, 3, 1, 1, 2, PLAIN, MOVES)                           \
+    X(a_plain_write_on_two_replicas_that_moves, 3, 2, 2, 1, PLAIN, MOVES)                          \
+    X(a_linearizable_key_on_three_replicas_that_moves, 4, 3, 2, 1, LINEARIZABLE, MOVES)            \
+    X(an_ordinary_lock_on_three_replicas_that_moves, 4, 3, 2, 1, ORDINARY, MOVES)                  \
+    X(a_plain_write_on_three_replicas_that_moves, 4, 3, 2, 1, PLAIN, MOVES)
 
 #define AS_TEST(name, ...)                                                                         \
     static void name(void **state) {                                                               \
