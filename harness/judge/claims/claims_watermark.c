@@ -216,10 +216,11 @@ static void note_below_floor(struct history *history, struct version *version) {
     }
 }
 
-/* Members that have all lost their disks begin without a floor. That is harmless until a former
+/* Members that are all restored or founded anew have no floor. That is harmless until a former
  * disk returns, whose timestamps may be ahead of theirs. */
 static void excuse_if_outranked(struct claims *claims, struct version *version) {
-    if (claims->has_former_disk && version->minted_at >= truth_floor_lost_at(claims->history) &&
+    if (claims->has_former_disk && truth_may_have_begun_anew(claims->history) &&
+        version->minted_at >= truth_floor_lost_at(claims->history) &&
         !timestamp_is_later(version->at, claims->forgotten))
         note_below_floor(claims->history, version);
 }

@@ -54,6 +54,7 @@ struct disk {
 
 struct truth_disks {
     uint64_t last_loss, floor_lost_at;
+    bool may_begin_anew;
     uint32_t count;
     struct disk of[];
 };
@@ -151,12 +152,17 @@ void truth_note_wipe(struct history *history, uint32_t node, uint64_t now) {
 void truth_note_restore(struct history *history, uint32_t node, uint64_t covers, uint64_t now) {
     truth_note_wipe(history, node, now);
     disk_of(history, node)->fate.spares = covers;
-    disk_of(history, node)->lacks_past = false;
+    truth_note_mark(history, node);
     truth_note_acceptance(history, node, now);
 }
 
 void truth_note_mark(struct history *history, uint32_t node) {
+    history->truth.disks->may_begin_anew |= disk_of(history, node)->replaced_at != 0;
     disk_of(history, node)->lacks_past = false;
+}
+
+bool truth_may_have_begun_anew(const struct history *history) {
+    return history->truth.disks->may_begin_anew;
 }
 
 /* A node cannot tell what damage has taken. */

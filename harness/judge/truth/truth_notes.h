@@ -95,8 +95,10 @@ void truth_note_power_loss(struct history *history, uint32_t node, bool was_shut
 void truth_note_wipe(struct history *history, uint32_t node, uint64_t now);
 /* The disk has only a checkpoint left, with its copies of writes that were complete by `covers`. */
 void truth_note_restore(struct history *history, uint32_t node, uint64_t covers, uint64_t now);
-/* The node's disk has the founding mark, or its program needs none. */
+/* The node's disk has the founding mark or a backup, or its program needs neither. */
 void truth_note_mark(struct history *history, uint32_t node);
+/* Whether a disk that was replaced has had that. Otherwise emptied members have only waited. */
+bool truth_may_have_begun_anew(const struct history *history);
 /* Whether the node's disk was emptied, and nothing has entitled it to serve since. */
 bool truth_lacks_past(const struct history *history, uint32_t node);
 /* `is_volume`: the node has run on another directory since it last had this disk. */
