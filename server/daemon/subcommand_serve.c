@@ -164,12 +164,13 @@ static int check(const struct server_config *config, const char *path, const cha
 }
 
 /* It does not go on to serve, so the flag cannot stay in a service's command line. */
-static int found(const struct server_config *config, bool joins, struct buffer *problem) {
+static int found(const struct server_config *config, const char *path, bool joins,
+                 struct buffer *problem) {
     if (joins || config->join.count > 0) {
         text_append(problem, "a node that joins a cluster founds none: leave --found out");
         return EXIT_USAGE;
     }
-    if (!mark_file_set(config->directory, problem))
+    if (!founding_use_ticket(config, path, problem) || !mark_file_set(config->directory, problem))
         return EXIT_FAILED;
     printf("%s is marked. Its node founds the cluster if it runs, or starts within an hour\n",
            config->directory);
@@ -199,6 +200,8 @@ static int start(struct server_config *config, const char *path, const char *joi
     struct monitor *monitor = NULL;
     if (!fits_directory(config, problem))
         return EXIT_USAGE;
+    if (!founding_use_ticket(config, path, problem))
+        return EXIT_FAILED;
     if (config->listen_metrics != NULL) {
         monitor = monitor_open(config->listen_metrics, problem);
         if (monitor == NULL)
@@ -238,10 +241,8 @@ static int serve(struct serve_options *options) {
             code = check(&config, path, join, &problem);
         else if (options->only_migrates)
             code = old_directory_request_migration(&config, &problem);
-        else if (!founding_use_ticket(&config, path, &problem))
-            code = EXIT_FAILED;
         else if (options->only_founds)
-            code = found(&config, join != NULL, &problem);
+            code = found(&config, path, join != NULL, &problem);
         else
             code = start(&config, path, join, overrides, &problem);
         server_config_deinit(&config);

@@ -245,16 +245,16 @@ class Cluster(Processes):
 
     def mark(self, name: str) -> None:
         """Its next start may found the cluster, by a ticket like that of `dunlin init`. Each
-        founder gets one with its first file."""
-        self.unmarked.discard(name)
+        founder gets one with its first file, unless it has a directory by then."""
         pathlib.Path(self.directory, f"{name}.yaml.founds").touch()
 
     def configure(self, name: str, text: str) -> None:
         """Writes NAME.yaml: where the node lives, and this text. A new name gets free ports."""
         if name not in self.ports:
             self.ports[name] = tuple(free_ports(2))
-        if name in self.unmarked:
+        if name in self.unmarked and not os.path.exists(self.data(name)):
             self.mark(name)
+        self.unmarked.discard(name)
         clients, peers = self.ports[name]
         pathlib.Path(self.directory, f"{name}.yaml").write_text(
             f"node: {name}\ndirectory: {self.data(name)}\nlisten: 127.0.0.1:{clients}\n"

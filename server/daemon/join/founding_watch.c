@@ -11,15 +11,27 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+/* `dunlin init` writes one ticket, beside the first founder's file. Whichever founder starts first
+ * takes it, so that none is left over for a late one. */
+static bool find_ticket(const struct server_config *config, const char *path,
+                        char ticket[PATH_MAX]) {
+    (void)snprintf(ticket, PATH_MAX, "%s" FOUNDING_TICKET, path);
+    if (access(ticket, F_OK) == 0)
+        return true;
+    const char *slash = strrchr(path, '/');
+    struct bytes first = config->members[0].name;
+    (void)snprintf(ticket, PATH_MAX, "%.*s%.*s.yaml" FOUNDING_TICKET,
+                   slash == NULL ? 0 : (int)(slash + 1 - path), path, (int)first.size,
+                   (const char *)first.data);
+    return config->is_founder && config->join.count == 0 && access(ticket, F_OK) == 0;
+}
+
 /* The mark comes first, so that a crash loses neither. A ticket that cannot be removed would found
  * again and again, so it does not count. */
 bool founding_use_ticket(const struct server_config *config, const char *path,
                          struct buffer *problem) {
     char ticket[PATH_MAX];
-    if (path == NULL)
-        return true;
-    (void)snprintf(ticket, sizeof ticket, "%s" FOUNDING_TICKET, path);
-    if (access(ticket, F_OK) != 0)
+    if (path == NULL || !find_ticket(config, path, ticket))
         return true;
     bool was_marked = mark_file_is_set(config->directory);
     if (!was_marked && !mark_file_set(config->directory, problem))

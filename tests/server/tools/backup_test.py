@@ -172,6 +172,7 @@ class Backup(BackupTest):
         def save_new_directory(value):
             cluster.kill()
             shutil.rmtree(cluster.data("n1"))
+            cluster.mark("n1")
             cluster.launch("n1")
             cluster.wait()
             ask(cluster.port, "SET", "key", value)

@@ -245,6 +245,15 @@ class FirstStartTest(FoundingTest):
             self.assertNotIn("--found", self.dunlin("init", host, "--join", out / "n1.yaml"))
             self.assertEqual([one.name for one in out.glob("*.founds")], tickets)
 
+    def test_the_founder_that_starts_first_takes_the_ticket(self):
+        port, here = adjacent_free_ports(2), pathlib.Path(self.directory)
+        self.dunlin("init", f"127.0.0.1:{port}", f"127.0.0.1:{port + 1}", "--dir", ".",
+                    "--out", here)
+        self.servers.spawn("n2", DUNLIN, "serve", "--config", here / "n2.yaml")
+        self.servers.await_log("n2", "serves")
+        self.assertEqual(list(here.glob("*.founds")), [])
+        self.assertTrue((here / "n2/may-found").exists())
+
     def test_a_relative_directory_starts_at_the_file_unless_only_the_old_place_has_data(self):
         port, here = adjacent_free_ports(), pathlib.Path(self.directory)
         self.dunlin("init", f"127.0.0.1:{port}", "--dir", "data", "--out", here / "shop")
