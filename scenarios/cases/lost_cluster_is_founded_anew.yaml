@@ -2,9 +2,6 @@
 # proof: engine/node/peer_dispatch.c
 # - bool is_news = !node->identity.is_marked && message->lacks_mark == 0;
 # + bool is_news = !node->identity.is_marked;
-# proof: engine/node/node.c
-# - if (event->brings_mark &&
-# + if (false &&
 name: lost_cluster_is_founded_anew
 duration: 10s
 cluster: {nodes: 3, partitions: 4}
