@@ -1,7 +1,6 @@
 # The node of dunlin.service. As it is, it runs a cluster of one that only this machine can reach.
 # An empty node serves nothing until you found its cluster, once:
-#
-#     runuser -u dunlin -- dunlin serve --config /etc/dunlin/dunlin.yaml --found
+# `runuser -u dunlin -- dunlin serve --config /etc/dunlin/dunlin.yaml --found`.
 #
 # For a real cluster, `dunlin init HOST...` writes a file for each node, and with --join for later
 # ones. Put this machine's files beside this one, and start dunlin@NAME.service in place of this
