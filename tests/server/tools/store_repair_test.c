@@ -14,6 +14,7 @@
 #include "server/library/blocking_store.h"
 #include "server/offline/stopped_store.h"
 #include "server/subcommand.h"
+#include "server/tools/store/store_give_up.h"
 #include "server/tools/store/subcommand_store.h"
 
 enum { KEYS = 400, PATH_SIZE = 128, SAID_SIZE = 65536, FLIP_STEP = 293 };
@@ -281,6 +282,10 @@ static void what_is_given_up_counts_as_absent(void **state) {
     /* Kept in quarantine until that is said of a store that needs no other repair. */
     assert_int_equal(repair("--yes", NULL), EXIT_DONE);
     assert_non_null(strstr(said, "--give-up"));
+    struct buffer problem = {0};
+    assert_false(store_give_up(broken, 0, &problem)); /* as if no damage had been shown */
+    assert_true(bytes_start_with(buffer_bytes(&problem), bytes_of_text("new damage")));
+    buffer_deinit(&problem);
     assert_int_equal(count_lost(true, STORE_CORRUPT), lost);
     assert_int_equal(repair("--yes", "--give-up"), EXIT_DONE);
     assert_non_null(strstr(said, "given up"));
