@@ -229,6 +229,7 @@ static void the_tree_fits_the_keys_while_leftovers_are_cleared_away(void **state
     for (uint32_t i = 0; i < LEFTOVERS; i++)
         assert_int_equal(look_up(small_cluster_node(cluster, !other), i, node).count, 1);
     node->map = 2; /* nothing is left over under the first one */
+    leftovers_note(node, 0, true);
     recount_want(node, 0);
     for (int64_t left = LEFTOVERS; left > 0;) {
         scheduler_count(&node->scheduler, UINT32_MAX); /* so a slice has one key */
