@@ -404,6 +404,8 @@ faults:
           - {kind: {one_of: [log_missing, log_shortened, log_garbled]}, nodes: random}
           - {kind: disk, nodes: all, for: {between: 10ms..2s}, disk: {read_error: 100%}}
           - {kind: disk_snapshot, nodes: random, for: {between: 10ms..1s}}
+          - {kind: live_snapshot, nodes: {one_of: [random, all]}}
+          - {kind: disk_mixup, nodes: random, for: {between: 100ms..3s}}
           - {kind: disk_rollback, nodes: random, for: {between: 10ms..1s}}
           - {kind: disk_wipe, nodes: random, for: {between: 10ms..2s}}
           - for: {between: 10ms..2s}
@@ -438,7 +440,7 @@ faults:
                   r: {between: 1..n}
                   w: {between: 1..n}
                   sloppy: {one_of: [~, true, false]}
-        weights: [12, 1, 1, 1, 1, 1, 1, 1, 2, 2, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 3, 1, 1, 1, 1]
+        weights: [12, 1, 1, 1, 1, 1, 1, 1, 2, 2, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 3, 1, 1, 1, 1]
   # Late in the run, when deletes have moved the GC watermark: clocks go back, and one or two nodes
   # return empty, perhaps with nobody but each other to meet.
   - one_of:

@@ -228,6 +228,14 @@ void world_rollback_disk(struct world *world, uint32_t host) {
     host_at(world, host)->disk_changes++;
 }
 
+void world_exchange_disk(struct world *world, uint32_t host) {
+    if (hand_over(world, host, (struct host_fault){.kind = HOST_EXCHANGED}))
+        return;
+    CHECK(!world_host_is_up(world, host));
+    simulated_disk_exchange(&host_at(world, host)->disk);
+    host_at(world, host)->disk_changes++;
+}
+
 bool world_keep_checkpoint(struct world *world, uint32_t host) {
     const struct program *program = &host_at(world, host)->program;
     if (program->suffer != NULL)

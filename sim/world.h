@@ -37,6 +37,7 @@ struct host_fault {
         HOST_WIPED,
         HOST_COPIED,
         HOST_ROLLED_BACK,
+        HOST_EXCHANGED,
         HOST_SWAPPED,
         HOST_ROTTEN,
         HOST_CHECKPOINT_KEPT,
@@ -217,6 +218,8 @@ void world_wipe_disk(struct world *world, uint32_t host); /* the host must be do
  * must be down for both. */
 void world_snapshot_disk(struct world *world, uint32_t host);
 void world_rollback_disk(struct world *world, uint32_t host);
+/* A rollback, after which the snapshot has what the disk had before. */
+void world_exchange_disk(struct world *world, uint32_t host);
 /* Copies the newest complete checkpoint off the disk; false when there is none. */
 bool world_keep_checkpoint(struct world *world, uint32_t host);
 /* The disk of a host that is down gets that copy and nothing else; without one it is empty. The

@@ -197,6 +197,7 @@ static void change_disk(struct injector *injector, const struct action *action, 
 
 static void wipe_disk(struct injector *injector, const struct action *action, uint32_t node) {
     injector->nodes[node].awaits_volume = action->fault_kind == FAULT_DISK_ABSENT;
+    injector->nodes[node].has_former_volume = injector->nodes[node].has_snapshot;
     truth_note_wipe(injector->history, node, world_now(injector->world).nanoseconds);
     replica_samples_forget(injector->samples, node, world_now(injector->world));
     world_wipe_disk(injector->world, node);
@@ -220,15 +221,20 @@ static void copy_disk(struct injector *injector, const struct action *action, ui
     (void)action;
     world_snapshot_disk(injector->world, node);
     injector->nodes[node].snapshot_has_mark = injector->nodes[node].has_mark;
+    injector->nodes[node].has_former_volume = false;
 }
 
 static void roll_back_disk(struct injector *injector, const struct action *action, uint32_t node) {
-    (void)action;
-    truth_note_rollback(injector->history, node, injector->nodes[node].awaits_volume,
+    bool keeps_disk = action->fault_kind == FAULT_DISK_MIXUP;
+    truth_note_rollback(injector->history, node, injector->nodes[node].has_former_volume,
                         world_now(injector->world).nanoseconds);
-    injector->nodes[node].awaits_volume = false;
-    world_rollback_disk(injector->world, node);
+    injector->nodes[node].awaits_volume = keeps_disk && !injector->nodes[node].awaits_volume;
+    injector->nodes[node].has_former_volume = keeps_disk;
+    (keeps_disk ? world_exchange_disk : world_rollback_disk)(injector->world, node);
+    bool had_mark = injector->nodes[node].has_mark;
     injector->nodes[node].has_mark = injector->nodes[node].snapshot_has_mark;
+    if (keeps_disk)
+        injector->nodes[node].snapshot_has_mark = had_mark;
 }
 
 static void damage_disk(struct injector *injector, const struct action *action, uint32_t node) {

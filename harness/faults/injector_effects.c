@@ -160,8 +160,18 @@ static bool sets_back_last_replica(const struct injector *injector, const struct
     return is_last;
 }
 
+static bool lacks_former_volume(const struct injector *injector, const struct action *action) {
+    bool lacks = false;
+    for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++)
+        lacks |= host_set_has(&action->from, i) && !injector->nodes[i].has_former_volume;
+    return lacks;
+}
+
 /* What no cluster could recover from is left out. */
 static const char *why_impossible(const struct injector *injector, const struct action *action) {
+    if (action->kind == ACT_ROLLBACK && action->fault_kind == FAULT_DISK_MIXUP &&
+        lacks_former_volume(injector, action))
+        return "not all its nodes were wiped since a snapshot";
     if (injector->scenario->expect.beyond_model == BEYOND_MODEL_PREVENTED &&
         sets_back_last_replica(injector, action))
         return "outside the fault model: no replica of some keys would be left to notice it";

@@ -58,6 +58,7 @@ struct injector {
         struct node *const *running;
         bool had_old_disk; /* by a rollback or a restore */
         bool has_snapshot;
+        bool has_former_volume; /* Its snapshot is of another directory than its disk. */
         const struct scenario_cluster *settings; /* that a fault has given it; null: none */
         bool is_slowed, lacks_memory, has_moved;
         bool was_told_to_stop; /* its present process; a pause ends only the wait for that */

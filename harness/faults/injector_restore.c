@@ -70,6 +70,7 @@ static void restore_node(struct injector *injector, uint32_t node) {
     injector->nodes[node].last_map = kept->exists ? kept->own_map : 0;
     world_restore_checkpoint(injector->world, node);
     injector->nodes[node].has_mark = false;
+    injector->nodes[node].has_snapshot = injector->nodes[node].has_former_volume = false;
     archivist_forget(injector->archivist, node);
 }
 

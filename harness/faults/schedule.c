@@ -101,13 +101,13 @@ static void wipe_uncopied(struct schedule *schedule) {
     struct host_set copied = {0};
     for (uint32_t i = 0; i < schedule->count; i++) {
         const struct action *action = &schedule->items[i];
-        for (uint32_t j = 0; j < HOST_SET_WORDS && action->kind == ACT_SNAPSHOT; j++)
+        for (uint32_t j = 0; j < HOST_SET_WORDS && action_has(action->kind, COPIES_DISK); j++)
             copied.words[j] |= action->from.words[j];
-        if (action->kind == ACT_SNAPSHOT &&
+        if (action_has(action->kind, COPIES_DISK) &&
             (host_set_has(&action->from, HOST_MARKED) || host_set_has(&action->from, HOST_MASTER)))
             memset(copied.words, 0xff, sizeof copied.words);
-        if (action->kind == ACT_ROLLBACK && !action->settings->when.is_set &&
-            !share_hosts(&copied, &action->from))
+        if (action->kind == ACT_ROLLBACK && action->fault_kind != FAULT_DISK_MIXUP &&
+            !action->settings->when.is_set && !share_hosts(&copied, &action->from))
             become_wipe(schedule, action->fault);
     }
 }

@@ -306,14 +306,10 @@ static void plan_rolling_restart(struct planner *planner, const struct fault_ins
     }
 }
 
-/* The nodes start on empty directories, as if their volumes were not mounted. The volumes return
- * one `period` apart, and what a node has stored meanwhile is then lost. */
-void planner_unmount(struct planner *planner, const struct fault_instance *instance,
-                     struct host_set nodes, struct value_range period) {
-    static const enum action_kind GOES[] = {ACT_KILL, ACT_SNAPSHOT, ACT_POWER, ACT_WIPE, ACT_START};
+/* The nodes get their right volumes back one `period` apart. */
+static void return_volumes(struct planner *planner, const struct fault_instance *instance,
+                           struct host_set nodes, struct value_range period) {
     static const enum action_kind RETURNS[] = {ACT_POWER, ACT_ROLLBACK, ACT_START};
-    for (size_t i = 0; i < sizeof GOES / sizeof *GOES; i++)
-        planner_add(planner, instance, instance->at, GOES[i])->from = nodes;
     uint64_t back = instance->until;
     for (uint32_t node = 0; node <= HOST_MARKED; node++) {
         if (!host_set_has(&nodes, node))
@@ -324,9 +320,33 @@ void planner_unmount(struct planner *planner, const struct fault_instance *insta
     }
 }
 
+/* The nodes start on empty directories, as if their volumes were not mounted. What a node has
+ * stored meanwhile is lost when its volume returns. */
+void planner_unmount(struct planner *planner, const struct fault_instance *instance,
+                     struct host_set nodes, struct value_range period) {
+    static const enum action_kind GOES[] = {ACT_KILL, ACT_SNAPSHOT, ACT_POWER, ACT_WIPE, ACT_START};
+    for (size_t i = 0; i < sizeof GOES / sizeof *GOES; i++)
+        planner_add(planner, instance, instance->at, GOES[i])->from = nodes;
+    return_volumes(planner, instance, nodes, period);
+}
+
 static void plan_absent(struct planner *planner, const struct fault_instance *instance) {
     planner_unmount(planner, instance, planner_hosts(planner, instance->fault->nodes),
                     instance->fault->period);
+}
+
+/* In this fault a rollback keeps the disk that it takes out, in place of the copy. */
+void planner_mix_up(struct planner *planner, const struct fault_instance *instance,
+                    struct host_set nodes, struct value_range period) {
+    static const enum action_kind GOES[] = {ACT_KILL, ACT_ROLLBACK, ACT_START};
+    for (size_t i = 0; i < sizeof GOES / sizeof *GOES; i++)
+        planner_add(planner, instance, instance->at, GOES[i])->from = nodes;
+    return_volumes(planner, instance, nodes, period);
+}
+
+static void plan_mixup(struct planner *planner, const struct fault_instance *instance) {
+    planner_mix_up(planner, instance, planner_hosts(planner, instance->fault->nodes),
+                   instance->fault->period);
 }
 
 static void plan_replace(struct planner *planner, const struct fault_instance *instance) {

@@ -37,6 +37,9 @@ void plan_await_health(struct planner *planner, const struct fault_instance *ins
 /* The actions of a `disk_absent`. */
 void planner_unmount(struct planner *planner, const struct fault_instance *instance,
                      struct host_set nodes, struct value_range period);
+/* The actions of a `disk_mixup`. */
+void planner_mix_up(struct planner *planner, const struct fault_instance *instance,
+                    struct host_set nodes, struct value_range period);
 /* The fewest copies that any acknowledgement of this scenario stands for. */
 uint32_t schedule_fewest_copies(const struct scenario *scenario);
 

@@ -8,6 +8,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <signal.h>
 #include <stdio.h>
 #include <unistd.h>
 
@@ -33,11 +34,22 @@ static void copy_own(const struct real_node *node, const char *from_ending, cons
     copy_to(node, from, ending);
 }
 
-static void swap(const struct real_node *left, const struct real_node *right, const char *ending) {
+/* A running node stands still meanwhile, so the copy is of one moment. */
+static void take_snapshot(const struct real_node *node) {
+    bool runs = node->process != 0 && !node->stands;
+    if (runs)
+        process_stop(node->process);
+    copy_own(node, ".data", ".snapshot");
+    if (runs)
+        kill(node->process, SIGCONT);
+}
+
+static void swap(const struct real_node *left, const char *left_ending,
+                 const struct real_node *right, const char *right_ending) {
     char paths[3][PATH_MAX];
     daemon_path(left, ".swapped", paths[0]);
-    daemon_path(left, ending, paths[1]);
-    daemon_path(right, ending, paths[2]);
+    daemon_path(left, left_ending, paths[1]);
+    daemon_path(right, right_ending, paths[2]);
     for (int i = 0; i < 3; i++) {
         if (rename(paths[(i + 1) % 3], paths[i]) != 0 && errno != ENOENT)
             real_give_up("cannot move %s: %s", paths[(i + 1) % 3], strerror(errno));
@@ -137,14 +149,17 @@ bool disk_suffer(struct real_node *node, const struct host_fault *fault) {
         node->has_lost_directory = true;
         break;
     case HOST_COPIED:
-        copy_own(node, ".data", ".snapshot");
+        take_snapshot(node);
         break;
     case HOST_ROLLED_BACK:
         copy_own(node, ".snapshot", ".data");
         break;
+    case HOST_EXCHANGED:
+        swap(node, ".data", node, ".snapshot");
+        break;
     case HOST_SWAPPED:
-        swap(node, &node->real->nodes[fault->other], ".data");
-        swap(node, &node->real->nodes[fault->other], ".snapshot");
+        swap(node, ".data", &node->real->nodes[fault->other], ".data");
+        swap(node, ".snapshot", &node->real->nodes[fault->other], ".snapshot");
         break;
     case HOST_ROTTEN:
         rot(node, fault);

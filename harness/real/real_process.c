@@ -77,6 +77,13 @@ bool process_has_ended(pid_t *child, int *status) {
     return true;
 }
 
+void process_stop(pid_t child) {
+    siginfo_t state;
+    kill(child, SIGSTOP);
+    while (waitid(P_PID, (id_t)child, &state, WSTOPPED | WEXITED | WNOWAIT) != 0 && errno == EINTR)
+        continue;
+}
+
 void process_kill(pid_t *child) {
     if (*child == 0)
         return;

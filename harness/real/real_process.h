@@ -19,6 +19,8 @@ pid_t process_start(const char *directory, const char *log, const char *const *a
 /* Both set `child` to 0 once it has ended, and accept a `child` of 0. */
 bool process_has_ended(pid_t *child, int *status);
 void process_kill(pid_t *child);
+/* Returns when all threads of the child stand still, or it has ended. SIGCONT resumes it. */
+void process_stop(pid_t child);
 /* Starts a child and waits for it. A child that takes minutes is killed. True for exit code 0. */
 bool process_run(const char *directory, const char *log, const char *const *arguments);
 

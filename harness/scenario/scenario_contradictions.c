@@ -50,7 +50,7 @@ static void check_rollback(struct loader *loader, const struct scenario_fault *f
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
         const struct scenario_fault *other = &scenario->faults[i];
         struct host_set copied = {0}, put_back = {0};
-        if (other->kind != FAULT_DISK_SNAPSHOT ||
+        if ((other->kind != FAULT_DISK_SNAPSHOT && other->kind != FAULT_LIVE_SNAPSHOT) ||
             (other->at.low >= fault->at.high && !fault->when.is_set))
             continue;
         if (!resolve(loader, other->nodes, &copied) || !resolve(loader, fault->nodes, &put_back) ||

@@ -111,6 +111,18 @@ static struct tree *write_between(const struct instance *instance) {
 
 /* --- nodes ------------------------------------------------------------------------------------ */
 
+/* When the first volume returns; null in faults in which none does. */
+static const struct action *find_return(const struct instance *instance) {
+    const struct action *first = instance->actions[0];
+    if (first->fault_kind != FAULT_DISK_ABSENT && first->fault_kind != FAULT_DISK_MIXUP)
+        return NULL;
+    for (uint32_t i = 0; i < instance->count; i++) {
+        if (instance->actions[i]->kind == ACT_ROLLBACK && instance->actions[i]->at > first->at)
+            return instance->actions[i];
+    }
+    return NULL;
+}
+
 static struct tree *write_on_nodes(const struct instance *instance) {
     const struct action *first = instance->actions[0];
     const struct action *last = instance->actions[instance->count - 1];
@@ -121,8 +133,8 @@ static struct tree *write_on_nodes(const struct instance *instance) {
         last = last->at - first->at > duration_of_seconds(1).nanoseconds
                    ? instance->actions[instance->count - 2]
                    : first;
-    const struct action *back = find(instance, ACT_ROLLBACK);
-    if (first->fault_kind == FAULT_DISK_ABSENT && back != NULL && back->at < last->at) {
+    const struct action *back = find_return(instance);
+    if (back != NULL && back->at < last->at) {
         tree_set_nanoseconds(fault, "period",
                              (last->at - back->at) / (host_set_count(&first->from) - 1));
         last = back;

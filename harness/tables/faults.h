@@ -141,6 +141,9 @@ enum fault_trait {
     X(AWAIT_HEALTH, await_health, 0, KEY_FOR, PLAN(await_health), CAN_BE_REAL | NEVER_SEARCHED)    \
     X(PROCEDURES, procedures, 0, KEY_FOR | KEY_HOW, PLAN(procedures),                              \
       CAN_BE_REAL | NEEDS_ADMINISTRATOR | NEEDS_ARCHIVIST | NEVER_SEARCHED)                        \
+    X(LIVE_SNAPSHOT, live_snapshot, KEY_NODES, 0, DO(LIVE_SNAPSHOT), CAN_BE_REAL | NEVER_SEARCHED) \
+    X(DISK_MIXUP, disk_mixup, KEY_NODES | KEY_FOR, KEY_PERIOD, PLAN(mixup),                        \
+      CAN_BE_REAL | NEVER_SEARCHED)                                                                \
     X(RANDOM, random, KEY_FOR | KEY_RANDOM, KEY_DISK | KEY_FILES | KEY_BITS, DRAWS,                \
       CAN_BE_REAL | NEVER_SEARCHED)
 
@@ -164,6 +167,7 @@ enum action_trait {
     /* How DO_WHILE_DOWN ends the process. With neither, the node loses its power. */
     AFTER_KILL = 1 << 9,
     AFTER_STOP = 1 << 10,
+    COPIES_DISK = 1 << 11, /* for a later rollback */
 };
 
 /* X(enumerator, function, the action that undoes it, traits, what people are told)
@@ -206,7 +210,9 @@ enum action_trait {
     X(SHORT_MEMORY, shorten_memory, MEMORY_BACK, 0, "leaves {from} short of memory")               \
     X(MEMORY_BACK, shorten_memory, NONE, 0, "gives its memory back to {from}")                     \
     X(WIPE, wipe_disk, NONE, ERASES | REPLACES_DISK, "wipes the disk of {from}")                   \
-    X(SNAPSHOT, copy_disk, NONE, AFTER_KILL, "copies the disk of {from}")                          \
+    X(SNAPSHOT, copy_disk, NONE, COPIES_DISK | AFTER_KILL, "copies the disk of {from}")            \
+    X(LIVE_SNAPSHOT, copy_disk, NONE, COPIES_DISK | AT_ONCE | IS_PLANNED,                          \
+      "copies the running disk of {from}")                                                         \
     X(ROLLBACK, roll_back_disk, NONE, ERASES | REPLACES_DISK | BRINGS_OLD_DISK,                    \
       "puts the old copy of its disk into {from}")                                                 \
     X(CHECKPOINT, injector_checkpoint, NONE, AT_ONCE | IS_PLANNED | NEEDS_RUNNING_NODE,            \

@@ -179,6 +179,14 @@ void simulated_disk_roll_back(struct simulated_disk *disk) {
     put_back(disk, &disk->snapshot);
 }
 
+void simulated_disk_exchange(struct simulated_disk *disk) {
+    struct disk_snapshot present = {0};
+    take(disk, 0, &present);
+    put_back(disk, &disk->snapshot);
+    disk_drop_snapshot(disk, &disk->snapshot);
+    disk->snapshot = present;
+}
+
 void simulated_disk_restore_checkpoint(struct simulated_disk *disk) {
     put_back(disk, &disk->checkpoint);
     disk_drop_snapshot(disk, &disk->checkpoint);

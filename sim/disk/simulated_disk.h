@@ -115,6 +115,8 @@ void simulated_disk_lose_cache(struct simulated_disk *disk, struct crash_plan *p
 void simulated_disk_wipe(struct simulated_disk *disk);
 void simulated_disk_take_snapshot(struct simulated_disk *disk);
 void simulated_disk_roll_back(struct simulated_disk *disk);
+/* A rollback, after which the snapshot has the files that the disk had before. */
+void simulated_disk_exchange(struct simulated_disk *disk);
 /* See world_keep_checkpoint(). */
 bool simulated_disk_keep_checkpoint(struct simulated_disk *disk);
 void simulated_disk_restore_checkpoint(struct simulated_disk *disk);

@@ -168,6 +168,17 @@ static void check_snapshot_alone(const struct story *story) {
     assert_int_not_equal(story->during.hosts[N1].files_hash, story->end.hosts[N1].files_hash);
 }
 
+static void check_copied_alive(const struct story *story) {
+    assert_int_equal(story->beginning.hosts[N1].starts + story->beginning.closed[N2][N1], 0);
+    assert_true(story->end.hosts[N1].starts == 1 && story->end.hosts[N1].files > 0);
+}
+
+/* The former volume is from the first second, and the right one has the files of three more. */
+static void check_mixed_up(const struct story *story) {
+    assert_true(story->beginning.hosts[N1].starts == 1 && story->end.hosts[N1].starts == 1);
+    assert_in_range(story->beginning.hosts[N1].files, 1, story->end.hosts[N1].files - 1);
+}
+
 /* Neither takes the disk of the other for its own. */
 static void check_swapped(const struct story *story) {
     assert_true(story->during.hosts[N1].halts > 0 && story->during.hosts[N2].halts > 0);
@@ -367,6 +378,13 @@ static const struct fault_case CASES[] = {
      "{at: 4s, for: 1s, kind: disk_snapshot, nodes: n1}, "
      "{at: 8s, for: 1s, kind: disk_snapshot, nodes: n1}",
      check_snapshot_alone},
+    {FAULT_LIVE_SNAPSHOT,
+     "{at: 4s, kind: live_snapshot, nodes: n1}, {at: 8s, for: 1s, kind: disk_rollback, nodes: n1}",
+     check_copied_alive},
+    {FAULT_DISK_MIXUP,
+     "{at: 1s, kind: live_snapshot, nodes: n1}, {at: 1s, for: 10ms, kind: disk_wipe, nodes: n1}, "
+     "{at: 4s, for: 3s, kind: disk_mixup, nodes: n1}",
+     check_mixed_up},
     {FAULT_CHECKPOINT,
      "{at: 4s, kind: checkpoint, nodes: n1}, {at: 8s, for: 1s, kind: restore, nodes: n1}",
      check_restored},

@@ -151,6 +151,26 @@ static void a_disk_can_be_wiped_and_rolled_back(void **state) {
     stage_close(&stage);
 }
 
+static void an_exchange_keeps_the_disk_that_it_takes_out(void **state) {
+    (void)state;
+    static const char *const SHOWN[] = {"then", "now!", "then"};
+    struct stage stage;
+    stage_open(&stage, 1, 1, NULL);
+    (void)stage_write(&stage, 0, LOG, 0, bytes_of_text("then"));
+    world_snapshot_disk(stage.world, 0);
+    (void)stage_write(&stage, 0, LOG, 0, bytes_of_text("now!"));
+    for (size_t i = 0; i < sizeof SHOWN / sizeof *SHOWN; i++) {
+        struct buffer read = {0};
+        world_crash_host(stage.world, 0, CRASH_KILL);
+        world_exchange_disk(stage.world, 0);
+        world_start_host(stage.world, 0);
+        assert_int_equal(stage_read(&stage, 0, LOG, 0, 10, &read), DISK_OK);
+        assert_memory_equal(read.data, SHOWN[i], 4);
+        buffer_deinit(&read);
+    }
+    stage_close(&stage);
+}
+
 static void writes_that_are_never_synced_are_written_back_in_time(void **state) {
     (void)state;
     struct stage stage;
@@ -253,6 +273,7 @@ int main(void) {
         cmocka_unit_test(read_and_write_errors_are_reported),
         cmocka_unit_test(bit_rot_flips_one_bit_for_good),
         cmocka_unit_test(a_disk_can_be_wiped_and_rolled_back),
+        cmocka_unit_test(an_exchange_keeps_the_disk_that_it_takes_out),
         cmocka_unit_test(writes_that_are_never_synced_are_written_back_in_time),
         cmocka_unit_test(random_writes_syncs_and_crashes_agree_with_a_model),
     };
