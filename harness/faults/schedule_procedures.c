@@ -14,7 +14,7 @@ struct operator_plan {
     const struct scenario_cluster *cluster;
     const struct scenario_fault *fault;
     uint64_t now, beat;
-    struct host_set members, spares, outdated, checkpointed;
+    struct host_set members, spares, outdated, checkpointed, copied;
     bool must_raise_version;
 };
 
@@ -49,6 +49,11 @@ static struct host_set pick(const struct operator_plan *plan, uint32_t count) {
 static void include(struct host_set *set, struct host_set more) {
     for (uint32_t i = 0; i < HOST_SET_WORDS; i++)
         set->words[i] |= more.words[i];
+}
+
+static void exclude(struct host_set *set, struct host_set less) {
+    for (uint32_t i = 0; i < HOST_SET_WORDS; i++)
+        set->words[i] &= ~less.words[i];
 }
 
 /* --- steps ------------------------------------------------------------------------------------ */
@@ -101,6 +106,39 @@ static void mostly_await_health(struct operator_plan *plan) {
         await_health(plan);
 }
 
+/* Long enough for writes, and for the members to hear of them. */
+static void let_clients_work(struct operator_plan *plan) {
+    plan->now += plan->beat + up_to(plan, 5);
+}
+
+static void take_snapshots(struct operator_plan *plan, struct host_set nodes) {
+    include(&plan->copied, nodes);
+    if (one_in(plan, 4))
+        interrupt(plan, FAULT_DISK_SNAPSHOT, &nodes, SCENARIO_NODES_MAX);
+    else
+        act(plan, FAULT_LIVE_SNAPSHOT, nodes, 0);
+}
+
+static void in_turn(struct operator_plan *plan, enum fault_kind kind, struct host_set nodes) {
+    for (bool is_first = true; host_set_count(&nodes) > 0; is_first = false) {
+        if (!is_first)
+            mostly_await_health(plan);
+        interrupt(plan, kind, &nodes, 1);
+    }
+}
+
+/* The nodes run on other volumes, until theirs return. Returns when the first one does. */
+static uint64_t change_volumes(struct operator_plan *plan, enum fault_kind kind,
+                               struct host_set nodes, uint64_t period) {
+    uint64_t lasting = 2 * plan->beat + up_to(plan, 4);
+    struct fault_instance step = begin(plan, kind, lasting);
+    (kind == FAULT_DISK_ABSENT ? planner_unmount : planner_mix_up)(
+        plan->planner, &step, nodes, (struct value_range){period, period});
+    include(&plan->copied, nodes);
+    plan->now = step.until + (host_set_count(&nodes) - 1) * period;
+    return step.until;
+}
+
 /* --- procedures. Each returns false if the cluster is not in a state for it. ------------------ */
 
 static bool restart_node(struct operator_plan *plan) {
@@ -128,12 +166,7 @@ static bool reboot_all_but_one_late(struct operator_plan *plan) {
 }
 
 static bool replace_disks_in_turn(struct operator_plan *plan) {
-    struct host_set left = pick(plan, 1 + prng_below(plan->planner->prng, 3));
-    for (bool is_first = true; host_set_count(&left) > 0; is_first = false) {
-        if (!is_first)
-            mostly_await_health(plan);
-        interrupt(plan, FAULT_DISK_WIPE, &left, 1);
-    }
+    in_turn(plan, FAULT_DISK_WIPE, pick(plan, 1 + prng_below(plan->planner->prng, 3)));
     return true;
 }
 
@@ -152,27 +185,104 @@ static bool forget_volumes(struct operator_plan *plan) {
     if (host_set_count(&others) < MEMBERS_MIN)
         return false;
     struct host_set nodes = take(plan, &others, one_in(plan, 3) ? 2 : 1);
-    uint64_t lasting = 2 * plan->beat + up_to(plan, 4), period = up_to(plan, 3);
-    struct fault_instance step = begin(plan, FAULT_DISK_ABSENT, lasting);
-    planner_unmount(plan->planner, &step, nodes, (struct value_range){period, period});
+    uint64_t period = up_to(plan, 3), back = change_volumes(plan, FAULT_DISK_ABSENT, nodes, period);
     if (host_set_count(&nodes) == 1 && one_in(plan, 2)) {
-        plan->now = step.until - 2 * plan->beat;
+        plan->now = back - 2 * plan->beat;
         crash(plan, take(plan, &others, 1), 2 * plan->beat);
-        plan->now = step.until;
+        plan->now = back;
         crash(plan, take(plan, &others, 1), period);
     }
-    plan->now = step.until + period;
+    plan->now = back + period;
     return true;
+}
+
+/* Mostly the volumes return. Otherwise the operator founds the cluster anew. */
+static bool lose_all_volumes(struct operator_plan *plan) {
+    struct host_set members = plan->members;
+    if (one_in(plan, 4)) {
+        interrupt(plan, FAULT_DISK_WIPE, &members, SCENARIO_NODES_MAX);
+        plan->copied = plan->checkpointed = (struct host_set){0};
+        return true;
+    }
+    uint64_t period = up_to(plan, 2);
+    (void)change_volumes(plan, FAULT_DISK_ABSENT, members, period);
+    return true;
+}
+
+/* The nodes have got new disks. Their former ones are mounted by mistake, and then the new ones. */
+static bool mount_former_volumes(struct operator_plan *plan) {
+    if (host_set_count(&plan->members) < MEMBERS_MIN)
+        return false;
+    struct host_set nodes = pick(plan, one_in(plan, 3) ? 1 : 2);
+    take_snapshots(plan, nodes);
+    in_turn(plan, FAULT_DISK_WIPE, nodes);
+    mostly_await_health(plan);
+    let_clients_work(plan);
+    uint64_t period = up_to(plan, 2);
+    (void)change_volumes(plan, FAULT_DISK_MIXUP, nodes, period);
+    return true;
+}
+
+/* Sometimes another node misses the writes since the snapshot, and returns with the rollback.
+ * Sometimes the rest restart before it, so that only their disks remember those writes. */
+static bool roll_back_nodes(struct operator_plan *plan) {
+    struct host_set others = plan->members;
+    if (host_set_count(&others) < MEMBERS_MIN)
+        return false;
+    struct host_set nodes = take(plan, &others, one_in(plan, 3) ? 2 : 1);
+    take_snapshots(plan, nodes);
+    uint64_t writes_for = 2 * plan->beat + up_to(plan, 6), begun = plan->now;
+    uint64_t restart_for = one_in(plan, 3) ? 2 * plan->beat : 0;
+    if (host_set_count(&nodes) == 1 && one_in(plan, 2))
+        crash(plan, take(plan, &others, 1), writes_for + restart_for + up_to(plan, 1));
+    plan->now = begun + writes_for;
+    if (restart_for != 0 && one_in(plan, 2))
+        crash(plan, others, up_to(plan, 1));
+    else if (restart_for != 0)
+        interrupt(plan, FAULT_STOP, &others, SCENARIO_NODES_MAX);
+    plan->now = max_u64(plan->now, begun + writes_for + restart_for);
+    interrupt(plan, FAULT_DISK_ROLLBACK, &nodes, SCENARIO_NODES_MAX);
+    return true;
+}
+
+/* Whatever an earlier procedure has left as a node's snapshot. */
+static bool roll_back_far(struct operator_plan *plan) {
+    struct host_set nodes = plan->copied, gone = plan->copied;
+    exclude(&gone, plan->members);
+    exclude(&nodes, gone);
+    if (host_set_count(&nodes) == 0)
+        return false;
+    interrupt(plan, FAULT_DISK_ROLLBACK, &nodes, 1);
+    return true;
+}
+
+/* The operator accepts a report after three seconds, and the second loss comes at about that time.
+ * One disk is enough for a report in a keyspace with one replica. */
+static bool lose_disks_during_acceptance(struct operator_plan *plan) {
+    struct host_set members = plan->members;
+    if (host_set_count(&members) < MEMBERS_MIN)
+        return false;
+    interrupt(plan, FAULT_DISK_WIPE, &members, one_in(plan, 3) ? 2 : 1);
+    plan->now += prng_between(plan->planner->prng, duration_of_seconds(2).nanoseconds,
+                              duration_of_milliseconds(3200).nanoseconds);
+    interrupt(plan, FAULT_DISK_WIPE, &members, 2);
+    return true;
+}
+
+static void join(struct operator_plan *plan, struct host_set node) {
+    act(plan, FAULT_JOIN, node, 0);
+    include(&plan->members, node);
 }
 
 static bool add_node(struct operator_plan *plan) {
     if (host_set_count(&plan->spares) == 0)
         return false;
     struct host_set node = take(plan, &plan->spares, 1);
-    if (one_in(plan, 3))
-        order(plan, FAULT_REPLACE, ACT_REPLACE, take(plan, &plan->members, 1), node);
-    else
-        act(plan, FAULT_JOIN, node, 0);
+    if (!one_in(plan, 3)) {
+        join(plan, node);
+        return true;
+    }
+    order(plan, FAULT_REPLACE, ACT_REPLACE, take(plan, &plan->members, 1), node);
     include(&plan->members, node);
     return true;
 }
@@ -220,13 +330,60 @@ static bool back_up(struct operator_plan *plan) {
     return true;
 }
 
+/* A restore uses the node's snapshot up. */
+static void restore(struct operator_plan *plan, struct host_set node, uint64_t lasting) {
+    exclude(&plan->checkpointed, node);
+    exclude(&plan->copied, node);
+    act(plan, FAULT_RESTORE, node, lasting);
+}
+
 static bool save_or_restore_node(struct operator_plan *plan) {
     if (host_set_count(&plan->checkpointed) > 0) {
-        interrupt(plan, FAULT_RESTORE, &plan->checkpointed, 1);
+        restore(plan, plan->checkpointed, up_to(plan, 1));
         return true;
     }
     plan->checkpointed = pick(plan, 1);
     act(plan, FAULT_CHECKPOINT, plan->checkpointed, 0);
+    return true;
+}
+
+/* Another disk is lost before the restored node has caught up. Sometimes a third node has missed
+ * the writes since the backup, so that they are gone. */
+static bool restore_and_lose_disk(struct operator_plan *plan) {
+    struct host_set others = plan->members;
+    if (host_set_count(&others) < MEMBERS_MIN)
+        return false;
+    struct host_set node = take(plan, &others, 1);
+    act(plan, FAULT_CHECKPOINT, node, 0);
+    let_clients_work(plan);
+    if (one_in(plan, 2)) {
+        crash(plan, take(plan, &others, 1), 3 * plan->beat);
+        plan->now += 2 * plan->beat;
+    }
+    uint64_t begun = plan->now, lasting = up_to(plan, 1);
+    restore(plan, node, lasting);
+    plan->now = begun + prng_below_u64(plan->planner->prng, lasting + plan->beat / 8);
+    interrupt(plan, FAULT_DISK_WIPE, &others, 1);
+    plan->now = max_u64(plan->now, begun + lasting);
+    return true;
+}
+
+/* Volumes are given up for lost, their keys move, and then they turn up again. */
+static bool find_volumes_late(struct operator_plan *plan) {
+    if (host_set_count(&plan->members) < MEMBERS_MIN)
+        return false;
+    struct host_set nodes = pick(plan, 1 + prng_below(plan->planner->prng, 2)), lost = nodes;
+    take_snapshots(plan, nodes);
+    interrupt(plan, FAULT_DISK_WIPE, &lost, SCENARIO_NODES_MAX);
+    await_health(plan);
+    if (host_set_count(&plan->spares) > 0)
+        join(plan, take(plan, &plan->spares, 1));
+    else
+        (void)change_weight(plan);
+    plan->now += plan->beat;
+    await_health(plan);
+    mostly_await_health(plan);
+    in_turn(plan, FAULT_DISK_ROLLBACK, nodes);
     return true;
 }
 
@@ -240,13 +397,20 @@ static const struct {
     {replace_disks_in_turn, 3},
     {lose_two_disks, 1},
     {forget_volumes, 3},
+    {lose_all_volumes, 1},
+    {mount_former_volumes, 1},
+    {roll_back_nodes, 4},
+    {roll_back_far, 1},
+    {lose_disks_during_acceptance, 1},
     {add_node, 2},
     {remove_node, 2},
     {change_weight, 1},
     {change_rack, 2},
-    {go_on_upgrading, 10},
+    {go_on_upgrading, 15},
     {back_up, 1},
     {save_or_restore_node, 2},
+    {restore_and_lose_disk, 2},
+    {find_volumes_late, 1},
 };
 
 static bool try_procedure(struct operator_plan *plan) {

@@ -33,6 +33,7 @@ cluster:
   restart_after_halt: 200ms
 clients:
   - {name: locker, count: 1, node: any, rate: 15, timeout: 700ms, key_prefix: "lock:", keys: 6, mix: {set: 2, get: 2, setnx: 1, remove: 1}}
+  - {name: holder, count: 1, node: any, rate: 10, timeout: 700ms, key_prefix: "lease:", keys: 6, mix: {setnx: 4, cas: 2, delifeq: 1, remove: 1}}
   - {name: writer, count: 1, node: any, rate: 8, timeout: 700ms, keys: 12, mix: {set: 4, get: 2, remove: 1}}
   - {name: other, count: 1, node: any, rate: 4, timeout: 700ms, key_prefix: "other:", keys: 8, mix: {set: 2, get: 1}}
 faults:

@@ -45,7 +45,8 @@ class ProceduresTest(unittest.TestCase):
 
     def test_histories_have_every_procedure(self):
         missing = {"wipes", "old copy", "to add", "to remove", "to replace", "give it up", "weight",
-                   "rack", "new program", "raise", "backs", "last checkpoint", "wait for health"}
+                   "rack", "new program", "raise", "backs", "last checkpoint", "wait for health",
+                   "running disk"}
         for seed in range(1, 200):
             if missing:
                 steps = " ".join(steps_of(DRAWN, seed))
