@@ -1,5 +1,6 @@
 #include "harness/judge/oracles/reachable_quorum.h"
 
+#include "engine/base/min_max.h"
 #include "harness/judge/oracles/empty_node.h"
 #include "harness/judge/oracles/lone_clocks.h"
 #include "harness/judge/truth/obstacles.h"
@@ -254,8 +255,44 @@ static struct node_set possible_owners(const struct need *need,
     return need->keyspace.w_place == QUORUM_LOCAL && !node_set_is_empty(local) ? local : owners;
 }
 
+static bool has_any_restarted_since(const struct uptime *uptime, uint64_t since) {
+    bool has = false;
+    for (uint32_t node = 0; node < uptime->node_count; node++)
+        has |= uptime->nodes[node].starts > 1 && uptime->nodes[node].spell.since >= since;
+    return has;
+}
+
+/* A DEL must end with a ballot if it meets a later one (docs/internals/consensus.md). After a
+ * restart, the promise of a failed ballot lies ahead of the clock, and any concurrent write may be
+ * that of a forgotten one. */
+static bool may_meet_ballot(const struct history *history, const struct ended_request *request) {
+    enum { BALLOTS_AHEAD_SECONDS = 2 };
+    if (history->writes[request->write].action != ACTION_REMOVE ||
+        !bytes_start_with(request->why, bytes_of_text("-INDOUBT")))
+        return false;
+    uint64_t ahead = duration_of_seconds(BALLOTS_AHEAD_SECONDS).nanoseconds;
+    uint64_t since = request->begun - min_u64(request->begun, ahead);
+    bool is_after_restart = has_any_restarted_since(history->truth.uptime, since);
+    for (uint32_t id = history->keys[request->key].last_write; id != 0;
+         id = history->writes[id].previous) {
+        const struct write_record *write = &history->writes[id];
+        bool is_conditional = action_is(write->action, ACTION_CONDITIONAL);
+        bool overlaps = write->ended >= request->begun;
+        bool has_failed = write->outcome != WRITE_ACKNOWLEDGED && write->ended >= since;
+        if (id != request->write &&
+            (is_conditional ? overlaps || has_failed
+                            : is_after_restart && (overlaps || (has_failed && write->deletes))))
+            return true;
+    }
+    return false;
+}
+
 enum quorum_reach quorum_reach_of(const struct history *history,
                                   const struct ended_request *request, struct instant now) {
+    struct ended_request with_ballot = *request;
+    with_ballot.is_update = with_ballot.is_conditional = true;
+    if (request->writes && truth_has_ballots(&history->truth) && may_meet_ballot(history, request))
+        request = &with_ballot;
     const struct uptime *uptime = history->truth.uptime;
     struct need need = {.history = history,
                         .uptime = uptime,
