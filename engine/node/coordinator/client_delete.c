@@ -103,10 +103,15 @@ static void encode_steps(const struct node *node, struct timestamp at, struct bu
 }
 
 /* For two seconds after a restart, a replica's blanket outbids every DEL. Such a one stays a sloppy
- * write if its ballot fails. */
+ * write if its ballot fails. It begins none that must fail, whose promise would leave the key's
+ * next DEL in doubt. */
 bool delete_goes_on(struct node *node, const struct request *request) {
     const struct write_state *write = &request->write;
     if (!request->put.is_client_delete || write->outbid == 0)
+        return false;
+    bool is_contested = (write->outbid & PEER_FLAG_CONTESTED) != 0 || write->newer.value != 0;
+    struct placement place = placement_of(node, buffer_bytes(&request->key));
+    if (!is_contested && loss_stops_key(node, &place))
         return false;
     MARK(node, DELETE_TAKES_BALLOT, .key = buffer_bytes(&request->key));
     struct buffer steps = {0};
@@ -115,11 +120,10 @@ bool delete_goes_on(struct node *node, const struct request *request) {
     update.kind = OPERATION_UPDATE;
     update.value = buffer_bytes(&steps);
     update.r = update.w = update.dw = update.pr = update.pw = QUORUM_DEFAULT;
-    update.ending = (struct delete_ending){
-        .is_set = true,
-        .is_contested = (write->outbid & PEER_FLAG_CONTESTED) != 0 || write->newer.value != 0,
-        .may_be_too_old = request->put.has_heard_too_few,
-        .has_deleted = write->existed};
+    update.ending = (struct delete_ending){.is_set = true,
+                                           .is_contested = is_contested,
+                                           .may_be_too_old = request->put.has_heard_too_few,
+                                           .has_deleted = write->existed};
     if (write_order_client_waits(node, request))
         coordinator_update_within(
             node, &update, duration_of_milliseconds(request_milliseconds_left(node, request)));
