@@ -60,6 +60,7 @@ struct write_record {
     uint64_t context_at;
     uint64_t lost_at;      /* when its last copy went, unless it has come back; see lost_writes.h */
     uint64_t stamp;        /* the timestamp of its value; 0: not known */
+    uint64_t dated;        /* the latest timestamp of a version that it may have made */
     struct span hidden;    /* in which it counted as expired; see lapses.c */
     struct shown expected; /* by IFEQ */
     int64_t amount;        /* that it adds */

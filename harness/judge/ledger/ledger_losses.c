@@ -44,6 +44,7 @@ static void add_change(struct ledger *ledger, struct change change) {
     truth_note_stored(ledger->history, change.write);
     struct write_record *write = &ledger->history->writes[change.write];
     write->lost_at = 0;
+    write->dated = larger_of(write->dated, change.version->at.value);
     /* Consensus stores a value again in rounds that may fail. */
     if (action_is(write->action, ACTION_VALUE) &&
         (write->stamp == 0 || !key_is_rewritten(&ledger->history->keys[write->key])))

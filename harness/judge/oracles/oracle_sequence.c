@@ -11,6 +11,7 @@
  *
  * Every write of an element of a hash or a set is conditional, and so is every increment there.
  */
+#include "engine/base/min_max.h"
 #include "harness/judge/oracles/oracle_commands.h"
 #include "harness/judge/oracles/oracle_updates.h"
 #include "harness/judge/record/key_promises.h"
@@ -51,13 +52,30 @@ static bool has_reached_most_replicas(const struct history *history,
            2U * write->copies > promises_least_keyspace(history, write->key).n;
 }
 
+/* A DEL loses to an earlier write that is dated ahead, if faults have left no copy of that among the
+ * replicas that it hears. */
+static bool may_lose_to_earlier(const struct sequence *sequence, const struct write_record *write) {
+    const struct history *history = sequence->history;
+    uint32_t n = promises_least_keyspace(history, write->key).n;
+    for (uint32_t id = write->previous; id != 0 && truth_last_loss(history) != 0;
+         id = history->writes[id].previous) {
+        if (history->writes[id].completed < write->begun &&
+            history_reach(history, id) >= write->begun &&
+            truth_may_pass_over(history, id, n - min_u32(n, write->copies),
+                                (struct span){write->begun, write->ended}))
+            return true;
+    }
+    return false;
+}
+
 /* The removal of an element takes a ballot. */
 static bool is_binding_delete(const struct sequence *sequence, const struct write_record *write) {
     return write->action == ACTION_REMOVE && write->begun >= sequence->span.from &&
            write->completed < sequence->span.until && !write->is_of_flush &&
            (write->was_undisturbed ||
             (is_collection(sequence) && sequence->history->scenario->spelling != SPELLING_SETS) ||
-            has_reached_most_replicas(sequence->history, write));
+            (has_reached_most_replicas(sequence->history, write) &&
+             !may_lose_to_earlier(sequence, write)));
 }
 
 /* Whether two replicas may have given the write a timestamp each. A DEL has only one. */

@@ -1,6 +1,8 @@
 /* The questions of history.h about what superseded what. */
 #include "harness/judge/history.h"
 
+#include "engine/base/min_max.h"
+#include "engine/data/object/causal.h"
 #include "harness/judge/truth/truth_consensus.h"
 #include "harness/judge/truth/uptime.h"
 
@@ -76,6 +78,21 @@ static bool must_meet(const struct history *history, uint32_t earlier_id,
                : !truth_may_pass_over(history, earlier_id, unasked, span_of(later));
 }
 
+/* Ballots lie ahead of the clocks after a restart, and each further one may add to that
+ * (docs/internals/consensus.md, "Promises"). A conditional write is dated at its ballot, and so is a
+ * DEL that ends with one. The key's next writes follow. Nobody sees the timestamps of real nodes. */
+static uint64_t dated_ahead(const struct history *history, const struct write_record *write) {
+    enum { MILLION = 1000000, CEILING_MILLISECONDS = 2000, RESTART_MILLISECONDS = 250 };
+    uint64_t restarts = history->figures[FIGURE_RESTARTS];
+    if (history->truth.consensus == NULL || !truth_has_ballots(&history->truth) || restarts == 0)
+        return 0;
+    uint64_t dated = write->dated >> TIMESTAMP_LOGICAL_BITS;
+    uint64_t ended = history->scenario->world.epoch.milliseconds + write->ended / MILLION;
+    uint64_t ahead = history->truth.is_real ? CEILING_MILLISECONDS + RESTART_MILLISECONDS
+                                            : dated - min_u64(dated, ended);
+    return min_u64(ahead, CEILING_MILLISECONDS + restarts * RESTART_MILLISECONDS) * MILLION;
+}
+
 /* How far the timestamps of two writes may be apart against the order in which they were made. One
  * node gives them in order, if its clock follows all that it meets: up to a day ahead. Several do
  * when the later write hears of the earlier one: some owner has acknowledged both, and has lost
@@ -92,7 +109,7 @@ static uint64_t disorder(const struct history *history, uint32_t earlier_id, uin
                                      later->is_update ? ANY_NODE : later->node, span_of(later));
     bool is_one_clock = earlier->node == later->node && lead <= day && !earlier->is_update &&
                         !later->is_update && !forgot_its_clock(history, earlier, later);
-    return is_one_clock || is_told ? 0 : lead;
+    return is_one_clock || is_told ? 0 : lead + dated_ahead(history, earlier);
 }
 
 /* Under a fault a flush may miss a member's clock, or date its deletes late. An update may build on
@@ -116,7 +133,7 @@ bool history_came_before(const struct history *history, uint32_t earlier, uint32
 
 uint64_t history_reach(const struct history *history, uint32_t id) {
     const struct write_record *write = &history->writes[id];
-    uint64_t skew = truth_clock_skew(history, WHOLE_RUN);
+    uint64_t skew = truth_clock_skew(history, WHOLE_RUN) + dated_ahead(history, write);
     return !write->adrift && write->ended < UINT64_MAX - skew ? write->ended + skew : UINT64_MAX;
 }
 
