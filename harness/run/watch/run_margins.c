@@ -10,6 +10,7 @@
 #include "engine/base/hash.h"
 #include "engine/cluster/agreement/agreement.h"
 #include "engine/node/core/core.h"
+#include "engine/node/replica/replica.h"
 #include "engine/node/replica/trees.h"
 #include "harness/judge/claims/claims_internal.h"
 #include "harness/judge/oracles/lone_clocks.h"
@@ -249,6 +250,25 @@ static bool tells_of_lost_keys(const struct look *look) {
     return false;
 }
 
+/* The margins of an ordinary keyspace are those of its plain writes, which any replica takes. A
+ * conditional write needs votes: not those of a replica that lacks data or has lost its promises. */
+static bool lacks_vote(const struct look *look, const struct ended_request *request,
+                       struct bytes key) {
+    for (uint32_t index = 0; request->is_conditional && node_set_next(look->serving, &index);
+         index++) {
+        const struct node *node = look->run->nodes[index].node;
+        const struct keyspace *keyspace = keyspace_of(node, key);
+        uint32_t holes = loss_of_member(node, node->self, partition_of_key(node, key)).holes;
+        struct roles roles;
+        if (!keyspace->config.linearizable &&
+            claims_roles(run_claims(look->run), index, request->key, &roles) &&
+            node_set_has(roles.owners, index) &&
+            ((holes >> (keyspace - node->keyspaces) & 1) != 0 || !roles.standing.knows_promises))
+            return true;
+    }
+    return false;
+}
+
 /* The wait itself counts as a fault, so exactly one other has come since. */
 static bool breaks_promise(const struct look *look, struct bytes key) {
     const struct health_promise *promise = &look->run->promise;
@@ -282,7 +302,7 @@ void run_check_refusal(void *context, const struct ended_request *request) {
                                     look.digest + keyspace_of(seed, name)->config.database);
     if (digest == run->margins->admitted[request->writes] || !is_calm(&look, request->begun) ||
         has_synced_since(&look, request->key, request->begun) || tells_of_lost_keys(&look) ||
-        may_tell_of_clock(&look, request->begun) ||
+        lacks_vote(&look, request, name) || may_tell_of_clock(&look, request->begun) ||
         request_is_near_fault(run->history, request, ORACLE_MARGINS))
         return;
     run->margins->admitted[request->writes] = digest;
