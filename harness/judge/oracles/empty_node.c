@@ -44,7 +44,8 @@ bool empty_node_is_in_sync(const struct placed_request *request, uint32_t node) 
         return false;
     return has_had_time_to_refill(request, node) ||
            (uptime->find_replicas(uptime->context, node, request->key, &own) && own.is_in_sync &&
-            uptime->nodes[node].synced_at[own.partition] < request->begun && !abstains);
+            uptime->nodes[node].synced_at[own.partition] < request->begun && !abstains &&
+            !(request->takes_ballot && own.lacks_promises));
 }
 
 static bool founds_balanced(const struct scenario_cluster *cluster) {

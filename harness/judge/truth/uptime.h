@@ -94,6 +94,7 @@ struct key_replicas {
     const struct keyspace_config *before, *after;
     struct keyspace_config keyspaces[2]; /* storage for `before` and `after` */
     bool is_in_sync;                     /* what that node says of its own copy */
+    bool lacks_promises;                 /* It says that it has lost its ceiling. */
 };
 
 struct ended_request;

@@ -41,7 +41,8 @@ static bool find_replicas(void *context, uint32_t node, uint32_t key, struct key
                                    .before = &found->keyspaces[0],
                                    .after = &found->keyspaces[1],
                                    .keyspaces = {*roles.standing.before, *roles.standing.after},
-                                   .is_in_sync = roles.standing.is_in_sync};
+                                   .is_in_sync = roles.standing.is_in_sync,
+                                   .lacks_promises = !roles.standing.knows_promises};
     found->is_in_sync &= !roles.standing.before->linearizable || roles.standing.knows_promises;
     found->of_partition = replicas_of(run, run->nodes[node].node, (uint16_t)found->partition);
     struct preference any =
