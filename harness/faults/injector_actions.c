@@ -2,6 +2,7 @@
 #include "harness/faults/injector_internal.h"
 
 #include "harness/judge/truth/truth_reports.h"
+#include "harness/judge/truth/truth_witnesses.h"
 #include "harness/judge/truth/uptime.h"
 #include "sim/world_load.h"
 
@@ -64,6 +65,8 @@ static void crash(struct injector *injector, uint32_t node, enum crash_kind kind
     bool is_up = world_host_is_up(injector->world, node);
     if (!is_up && kind == CRASH_KILL)
         return;
+    truth_witnesses_note_crash(injector->history, injector->disk_of[node], kind == CRASH_POWER,
+                               world_now(injector->world).nanoseconds);
     replica_samples_forget(injector->samples, node, world_now(injector->world));
     injector_pause(injector, node, false);
     injector->history->serves_since[node] = INSTANT_NEVER;
@@ -220,6 +223,7 @@ static void lose_machine(struct injector *injector, const struct action *action,
 static void copy_disk(struct injector *injector, const struct action *action, uint32_t node) {
     (void)action;
     world_snapshot_disk(injector->world, node);
+    truth_witnesses_note_snapshot(injector->history, injector->disk_of[node]);
     injector->nodes[node].snapshot_has_mark = injector->nodes[node].has_mark;
     injector->nodes[node].has_former_volume = false;
 }
@@ -233,8 +237,10 @@ static void roll_back_disk(struct injector *injector, const struct action *actio
     (keeps_disk ? world_exchange_disk : world_rollback_disk)(injector->world, node);
     bool had_mark = injector->nodes[node].has_mark;
     injector->nodes[node].has_mark = injector->nodes[node].snapshot_has_mark;
-    if (keeps_disk)
-        injector->nodes[node].snapshot_has_mark = had_mark;
+    if (!keeps_disk)
+        return;
+    injector->nodes[node].snapshot_has_mark = had_mark;
+    truth_witnesses_note_snapshot(injector->history, node);
 }
 
 static void damage_disk(struct injector *injector, const struct action *action, uint32_t node) {

@@ -1,6 +1,8 @@
 /* The actions CHECKPOINT, BACKUP and RESTORE. */
 #include "harness/faults/injector_internal.h"
 
+#include "harness/judge/truth/truth_witnesses.h"
+
 /* A copy that is handed on after one node's checkpoint and before another's is in neither. */
 static bool copies_are_settled(const struct injector *injector) {
     for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
@@ -64,7 +66,11 @@ static void restore_node(struct injector *injector, uint32_t node) {
     const struct kept_checkpoint *kept = archivist_kept(injector->archivist, node);
     struct instant now = world_now(injector->world);
     replica_samples_forget(injector->samples, node, now);
-    truth_note_restore(injector->history, node, kept->exists ? kept->covers : 0, now.nanoseconds);
+    if (kept->exists)
+        truth_note_restore(injector->history, node, kept->covers, now.nanoseconds);
+    else
+        truth_note_wipe(injector->history, node, now.nanoseconds);
+    truth_witnesses_note_snapshot(injector->history, node);
     injector->history->figures[FIGURE_RESTORES] += kept->exists;
     injector->blank[node] = !kept->exists;
     injector->nodes[node].last_map = kept->exists ? kept->own_map : 0;

@@ -3,7 +3,8 @@
  * A node that runs on a disk that has silently gone back, or by an older map than it had saved, is
  * outside the fault model (docs/guarantees.md). It is *faulty* until it has caught up, whatever it
  * has noticed: for a copy until it holds that again, for the map until it has saved that again, and
- * for the write floor until a node with a sound one has told it.
+ * for the write floor until a node with a sound one has told it. An old disk with a witness
+ * (truth_witnesses.h) is not silent, and counts like an empty one.
  */
 #include "harness/judge/truth/truth_notes.h"
 
@@ -11,6 +12,7 @@
 #include "harness/judge/truth/obstacles.h"
 #include "harness/judge/truth/truth_consensus.h"
 #include "harness/judge/truth/truth_reports.h"
+#include "harness/judge/truth/truth_witnesses.h"
 #include "harness/judge/truth/uptime.h"
 
 enum { MILLION = 1000000 };
@@ -39,6 +41,8 @@ struct disk {
     bool is_harmed, was_ever_harmed;
     bool has_spoilt_log; /* Only its receipt shows that, which a loss of power may set back. */
     bool is_old_copy;
+    /* Of an old copy: the node has run on another directory since; members had time to note that. */
+    bool is_volume, is_noted;
 
     bool was_empty;      /* after the cluster's birth */
     bool has_gone_back;  /* silently; or its node has taken the floor of such a disk */
@@ -99,9 +103,11 @@ static void note_data_lost(struct history *history, struct disk *disk, uint64_t 
 static void replace(struct history *history, uint32_t node, bool is_old_copy, uint64_t now) {
     struct disk *disk = disk_of(history, node);
     note_data_lost(history, disk, now);
+    truth_witnesses_note_loss(history, node);
     disk->fate.is_replaced = true;
     disk->fate.spares = 0;
-    disk->is_old_copy = disk->has_gone_back = disk->starts_unaware = is_old_copy;
+    disk->is_old_copy = is_old_copy;
+    disk->has_gone_back = disk->starts_unaware = false;
     disk->was_empty |= !is_old_copy;
     disk->has_sound_floor = false;
     disk->lacks_floor = disk->lacks_past = !is_old_copy;
@@ -153,7 +159,8 @@ void truth_note_restore(struct history *history, uint32_t node, uint64_t covers,
     truth_note_wipe(history, node, now);
     disk_of(history, node)->fate.spares = covers;
     truth_note_mark(history, node);
-    truth_note_acceptance(history, node, now);
+    if (!truth_witnesses_begin(history, node, OLD_BACKUP))
+        truth_note_acceptance(history, node, now);
 }
 
 void truth_note_mark(struct history *history, uint32_t node) {
@@ -170,14 +177,33 @@ bool truth_lacks_past(const struct history *history, uint32_t node) {
     return disk_of(history, node)->lacks_past && !disk_of(history, node)->is_harmed;
 }
 
+static void go_back_silently(struct history *history, uint32_t node, uint64_t now) {
+    struct disk *disk = disk_of(history, node);
+    disk->has_gone_back = true;
+    disk->starts_unaware = !disk->is_noted;
+    if (disk->is_noted) {
+        truth_consensus_note_return(history, node, now);
+        return;
+    }
+    truth_note_acceptance(history, node, now);
+    truth_consensus_note_silent_loss(history, node, now);
+}
+
 void truth_note_rollback(struct history *history, uint32_t node, bool is_volume, uint64_t now) {
     struct disk *disk = disk_of(history, node);
-    bool is_noted = truth_note_older_disk(history, node, is_volume, now);
+    disk->is_volume = is_volume;
+    disk->is_noted = truth_note_older_disk(history, node, is_volume, now);
     replace(history, node, true, now);
     /* The copy may have damage that the disk was rid of since. */
     disk->is_harmed |= disk->was_ever_harmed;
-    disk->starts_unaware = !is_noted;
-    (is_noted ? truth_consensus_note_return : truth_consensus_note_silent_loss)(history, node, now);
+    if (disk->is_harmed || !truth_witnesses_begin(history, node, OLD_SNAPSHOT)) {
+        go_back_silently(history, node, now);
+        return;
+    }
+    disk->was_empty = true;
+    if (!is_volume)
+        truth_note_blank(history, node);
+    truth_consensus_note_loss(history, node, now);
 }
 
 /* DISK_TIME has room for the sync that is under way, and for the next one. */
@@ -265,7 +291,9 @@ bool truth_had_loss(const struct history *history, uint32_t node, struct span sp
 uint64_t truth_known_loss_at(const struct history *history, uint32_t node) {
     const struct disk *disk = disk_of(history, node);
     bool was_unaware = truth_was_unaware(history, node, disk->replaced_at, WHOLE_RUN);
-    return was_unaware || disk->is_old_copy ? 0 : disk->replaced_at;
+    bool is_untold =
+        disk->is_volume || disk->has_gone_back || truth_witnesses_are_awaited(history, node);
+    return was_unaware || (disk->is_old_copy && is_untold) ? 0 : disk->replaced_at;
 }
 
 bool truth_disk_is_harmed(const struct history *history, uint32_t node) {
@@ -359,18 +387,38 @@ bool truth_have_lost_map(const struct history *history, struct node_set nodes, u
     return was_taken;
 }
 
-/* A node need not save a floor that it has only heard of. */
-void truth_note_start(struct history *history, uint32_t node, uint64_t now) {
+static void note_if_faulty(struct history *history, uint32_t node, uint64_t now) {
     struct disk *disk = disk_of(history, node);
     if (disk->has_gone_back || lacks_map(disk))
-        *LIST_ADD(&disk->faulty) = (struct faulty_start){
-            now, lacks_map(disk) ? disk->saved_map : UINT64_MAX, UINT64_MAX, disk->has_gone_back};
+        *LIST_ADD(&disk->faulty) =
+            (struct faulty_start){disk->started_at, lacks_map(disk) ? disk->saved_map : UINT64_MAX,
+                                  UINT64_MAX, disk->has_gone_back};
     if (disk->starts_unaware)
         truth_consensus_note_silent_loss(history, node, now);
     disk->starts_unaware = false;
+}
+
+/* A node need not save a floor that it has only heard of. */
+void truth_note_start(struct history *history, uint32_t node, uint64_t now) {
+    struct disk *disk = disk_of(history, node);
+    disk->started_at = now;
+    truth_witnesses_note_start(history, node, now);
+    note_if_faulty(history, node, now);
     disk->has_sound_floor = !disk->has_gone_back && !disk->was_empty;
     disk->is_warned = false;
-    disk->started_at = now;
+    truth_review_old_disk(history, node, now);
+}
+
+/* The operator who restores a backup that nobody can tell from the present has accepted its age. */
+void truth_review_old_disk(struct history *history, uint32_t node, uint64_t now) {
+    if (!truth_witnesses_fail(history, node, now))
+        return;
+    if (!disk_of(history, node)->is_old_copy) {
+        truth_note_acceptance(history, node, now);
+        return;
+    }
+    go_back_silently(history, node, now);
+    note_if_faulty(history, node, now);
 }
 
 /* A start may give up a log that still showed the map when the node was started. */
@@ -392,6 +440,7 @@ void truth_note_saved_map(struct history *history, uint32_t node, uint64_t versi
 }
 
 void truth_note_floor(struct history *history, const struct floor_seen *seen) {
+    truth_witnesses_note_floor(history, seen->to, seen->from, seen->at);
     struct disk *disk = disk_of(history, seen->to);
     const struct disk *teller = disk_of(history, seen->from);
     disk->is_warned |= !disk->has_gone_back && seen->map > disk->saved_map && seen->map > 1;
@@ -439,6 +488,10 @@ bool truth_is_astray(const struct history *history, uint32_t node) {
 
 bool truth_was_rolled_back(const struct history *history, uint32_t node) {
     return disk_of(history, node)->is_old_copy;
+}
+
+bool truth_has_former_volume(const struct history *history, uint32_t node) {
+    return disk_of(history, node)->is_old_copy && disk_of(history, node)->is_volume;
 }
 
 uint64_t truth_floor_lost_at(const struct history *history) {

@@ -126,9 +126,12 @@ struct floor_seen {
     uint32_t from, to;
     uint64_t opened_at;
     uint64_t map; /* the version that the sender goes by */
+    uint64_t at;
 };
 
 void truth_note_start(struct history *history, uint32_t node, uint64_t now);
+/* After each step of the node: an old disk is a silent one once its witnesses have failed. */
+void truth_review_old_disk(struct history *history, uint32_t node, uint64_t now);
 /* The version of the cluster map in the node's store; 0: it has none. */
 void truth_note_saved_map(struct history *history, uint32_t node, uint64_t version, uint64_t now);
 void truth_note_floor(struct history *history, const struct floor_seen *seen);
@@ -146,6 +149,8 @@ struct node_set truth_founding_replicas(const struct history *history, uint32_t 
 bool truth_is_astray(const struct history *history, uint32_t node);
 /* Whether the node's disk was last replaced by an old copy, and not by an empty or restored one. */
 bool truth_was_rolled_back(const struct history *history, uint32_t node);
+/* Whether that copy is of another directory than the disk that it has replaced. */
+bool truth_has_former_volume(const struct history *history, uint32_t node);
 /* Whether the node's write floor is from a rolled-back disk, and it has heard no intact member. */
 bool truth_has_old_floor(const struct history *history, uint32_t node);
 /* When all members last had empty or restored disks at once; 0: never. */

@@ -60,17 +60,21 @@ void truth_note_refilling(struct history *history, uint32_t node) {
     node_set_remove(&history->truth.reports->blank, node);
 }
 
+void truth_note_blank(struct history *history, uint32_t node) {
+    node_set_put(&history->truth.reports->blank, node, node_set_has(history->nodes_opened, node));
+}
+
 void truth_note_emptied(struct history *history, uint32_t node) {
     node_set_add(&history->truth.reports->emptied, node);
     node_set_add(&history->truth.reports->unrepaired, node);
-    node_set_put(&history->truth.reports->blank, node, node_set_has(history->nodes_opened, node));
+    truth_note_blank(history, node);
     node_set_remove(&history->truth.reports->returned, node);
     reporter_of(history, node)->disk_able_since = 0;
 }
 
 void truth_note_acceptance(struct history *history, uint32_t node, uint64_t now) {
     reporter_of(history, node)->accepted_at = now;
-    node_set_remove(&history->truth.reports->blank, node); /* A restored disk is not blank. */
+    node_set_remove(&history->truth.reports->blank, node);
     truth_consensus_note_acceptance(history, node, now);
 }
 
@@ -96,10 +100,7 @@ bool truth_note_older_disk(struct history *history, uint32_t node, bool is_volum
     node_set_add(&history->truth.reports->unrepaired, node);
     node_set_remove(&history->truth.reports->blank, node);
     uint64_t gone_at = min_u64(now, truth_data_lost_at(history, node));
-    bool is_noted = is_volume && has_settled(reporter_of(history, node)->noted_since, gone_at);
-    if (!is_noted)
-        truth_note_acceptance(history, node, now);
-    return is_noted;
+    return is_volume && has_settled(reporter_of(history, node)->noted_since, gone_at);
 }
 
 void truth_note_compared(struct history *history, uint32_t node, uint64_t now) {

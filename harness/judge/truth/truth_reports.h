@@ -20,6 +20,8 @@ struct truth_reports *truth_reports_create(uint32_t node_count);
 void truth_note_report(struct history *history, uint32_t node, bool knows_version, bool reports,
                        uint64_t now);
 void truth_note_emptied(struct history *history, uint32_t node);
+/* The node's disk vouches for no write, until the node has met its peers. */
+void truth_note_blank(struct history *history, uint32_t node);
 /* The node meets its peers, so its disk may be blank no longer. */
 void truth_note_refilling(struct history *history, uint32_t node);
 /* The node's disk is replaced by an older one. True when it is a volume that returns, in a cluster
@@ -31,9 +33,10 @@ void truth_note_unsettled(struct history *history, uint32_t node, uint64_t now);
 void truth_note_compared(struct history *history, uint32_t node, uint64_t now);
 /* The nodes that have not compared their data with all members since their disks were replaced. */
 struct node_set truth_unrepaired(const struct history *history);
-/* The nodes that have not served since their disks were emptied. */
+/* The nodes that have not served since their disks were emptied, restored or rolled back. */
 struct node_set truth_blank(const struct history *history);
-/* The operator has accepted the node's losses, or has chosen to start it from older data. */
+/* The operator has accepted the node's losses, or has started it from older data that no
+ * member can tell from the present. */
 void truth_note_acceptance(struct history *history, uint32_t node, uint64_t now);
 /* Damage or a loss of power during the node's recovery may have taken the receipt that would show
  * an earlier loss. */

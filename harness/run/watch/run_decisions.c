@@ -56,6 +56,8 @@ static void hear_bytes(struct run *run, uint32_t host, const struct event *event
     struct wiretap *tap = &run->decisions->nodes[host].tap;
     bool has_frames = wiretap_hear(tap, event->link, event->bytes, world_now(run->world));
     const struct tapped_link *link = has_frames ? wiretap_link(tap, event->link) : NULL;
+    if (link != NULL)
+        run_note_message(run, host, link->peer);
     if (link != NULL && link->version != 0)
         uptime_note_answer(run->history->truth.uptime, host, link->peer, world_now(run->world));
 }

@@ -122,7 +122,7 @@ static void note_blank(struct run *run) {
         watch->map = run->history->newest_map;
     }
     for (uint32_t node = 0; node_set_next(watch->blank, &node); node++)
-        node_set_put(&watch->blank, node, !truth_was_rolled_back(run->history, node));
+        node_set_put(&watch->blank, node, !truth_has_former_volume(run->history, node));
 }
 
 void run_watch_losses(struct run *run) {

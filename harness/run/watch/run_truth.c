@@ -166,7 +166,8 @@ static void note_greetings(struct run *run, uint32_t host) {
         const struct tapped_greeting *heard = &tap->greetings.items[i];
         if (!heard->is_welcome)
             truth_note_floor(run->history,
-                             &(struct floor_seen){heard->from, host, heard->opened_at, heard->map});
+                             &(struct floor_seen){heard->from, host, heard->opened_at, heard->map,
+                                                  world_now(run->world).nanoseconds});
         uptime_note_greeting(run->history->truth.uptime, host, heard->from, heard->is_welcome);
     }
     tap->greetings.count = 0;

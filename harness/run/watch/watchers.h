@@ -18,6 +18,7 @@
     X(run_begin_work,      run_charge_step,       no_call,            no_call)                     \
     /* The ground truth comes first, because the oracles judge by it. */                           \
     X(run_begin_truth,     run_note_truth,        no_call,            no_call)                     \
+    X(no_call,             run_watch_witnesses,   no_call,            no_call)                     \
     X(no_call,             run_watch_space,       no_call,            no_call)                     \
     X(no_call,             run_watch_uptime,      no_call,            no_call)                     \
     X(run_begin_versions,  run_check_versions,    no_call,            no_call)                     \

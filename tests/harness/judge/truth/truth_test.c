@@ -104,8 +104,8 @@ static void a_power_loss_excuses_no_read_of_a_write_with_dw(void **state) {
 }
 
 static void greet(struct recorded *recorded, uint32_t from, uint32_t to, uint64_t at) {
-    truth_note_floor(recorded->history,
-                     &(struct floor_seen){from, to, milliseconds(at).nanoseconds, 1});
+    truth_note_floor(recorded->history, &(struct floor_seen){from, to, milliseconds(at).nanoseconds,
+                                                             1, milliseconds(at).nanoseconds});
 }
 
 static void an_old_disk_excuses_reads_until_it_has_the_copy_again(void **state) {
