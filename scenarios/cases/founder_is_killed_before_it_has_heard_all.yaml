@@ -1,8 +1,8 @@
 # A founder is in sync from its start, but votes only once it has stored that it has heard of all
 # members' promises. Here it is killed before that, and the third one stays down.
 # proof: harness/run/watch/run_uptime.c
-# - roles.standing.knows_promises
-# + true
+# - || roles.standing.knows_promises
+# + || true
 name: founder_is_killed_before_it_has_heard_all
 seed_offset: 783080
 duration: 1760ms

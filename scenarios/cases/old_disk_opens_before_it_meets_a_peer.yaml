@@ -4,8 +4,8 @@
 # Made by dunlin-sim explore. It failed by regular_reads: a read of es:0 that began at 0.628000 s
 # gave nothing and missed write #1, which had been acknowledged at 0.585135 s
 # proof: harness/judge/truth/truth_disks.c
-# - disk->has_gone_back = disk->starts_unaware = is_old_copy
-# + is_old_copy
+# - disk->has_gone_back = true; disk->starts_unaware = !disk->is_noted;
+# + disk->has_gone_back = disk->starts_unaware = false;
 name: old_disk_opens_before_it_meets_a_peer
 duration: 610ms
 converge_within: 190800ms

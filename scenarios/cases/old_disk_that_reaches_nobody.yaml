@@ -1,7 +1,7 @@
 # Only a peer can tell a node that its disk is old. Cut off from all, it answers with what it has.
 # proof: harness/judge/truth/truth_disks.c
-# - disk->has_gone_back = disk->starts_unaware = is_old_copy
-# + is_old_copy
+# - disk->has_gone_back = true; disk->starts_unaware = !disk->is_noted;
+# + disk->has_gone_back = disk->starts_unaware = false;
 name: old_disk_that_reaches_nobody
 duration: 5s
 cluster: {nodes: 2, keyspace: {n: 2, r: 1, w: 2, sloppy: false, dw: 0}}

@@ -1,8 +1,8 @@
 # n1 is rolled back, and all peers restart before it meets one. Nobody can tell it of its loss, so
 # its read may be stale. The write must survive on n2.
 # proof: harness/judge/truth/truth_disks.c
-# - disk->has_gone_back = disk->starts_unaware = is_old_copy
-# + is_old_copy
+# - disk->has_gone_back = true; disk->starts_unaware = !disk->is_noted;
+# + disk->has_gone_back = disk->starts_unaware = false;
 name: rollback_that_no_peer_remembers
 duration: 58900us
 converge_within: 402s

@@ -52,8 +52,8 @@ static bool has_reached_most_replicas(const struct history *history,
            2U * write->copies > promises_least_keyspace(history, write->key).n;
 }
 
-/* A DEL loses to an earlier write that is dated ahead, if faults have left no copy of that among the
- * replicas that it hears. */
+/* A DEL loses to an earlier write that is dated ahead, if faults have left no copy of that among
+ * the replicas that it hears. */
 static bool may_lose_to_earlier(const struct sequence *sequence, const struct write_record *write) {
     const struct history *history = sequence->history;
     uint32_t n = promises_least_keyspace(history, write->key).n;

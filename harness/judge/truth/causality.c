@@ -79,8 +79,8 @@ static bool must_meet(const struct history *history, uint32_t earlier_id,
 }
 
 /* Ballots lie ahead of the clocks after a restart, and each further one may add to that
- * (docs/internals/consensus.md, "Promises"). A conditional write is dated at its ballot, and so is a
- * DEL that ends with one. The key's next writes follow. Nobody sees the timestamps of real nodes. */
+ * (docs/internals/consensus.md, "Promises"). A conditional write is dated at its ballot, and so is
+ * a DEL that ends with one. The key's next writes follow. Real nodes show no timestamps. */
 static uint64_t dated_ahead(const struct history *history, const struct write_record *write) {
     enum { MILLION = 1000000, CEILING_MILLISECONDS = 2000, RESTART_MILLISECONDS = 250 };
     uint64_t restarts = history->figures[FIGURE_RESTARTS];

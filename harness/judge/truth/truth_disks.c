@@ -41,7 +41,7 @@ struct disk {
     bool is_harmed, was_ever_harmed;
     bool has_spoilt_log; /* Only its receipt shows that, which a loss of power may set back. */
     bool is_old_copy;
-    /* Of an old copy: the node has run on another directory since; members had time to note that. */
+    /* Of an old copy: the node has run on another directory since; members could note that. */
     bool is_volume, is_noted;
 
     bool was_empty;      /* after the cluster's birth */

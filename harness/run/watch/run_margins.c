@@ -251,7 +251,7 @@ static bool tells_of_lost_keys(const struct look *look) {
 }
 
 /* The margins of an ordinary keyspace are those of its plain writes, which any replica takes. A
- * conditional write needs votes: not those of a replica that lacks data or has lost its promises. */
+ * conditional write needs votes, and a replica casts none while it lacks data or promises. */
 static bool lacks_vote(const struct look *look, const struct ended_request *request,
                        struct bytes key) {
     for (uint32_t index = 0; request->is_conditional && node_set_next(look->serving, &index);
