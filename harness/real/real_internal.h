@@ -206,6 +206,8 @@ bool tool_has_ended(struct real *real, struct real_tool *tool, bool *has_succeed
 void tool_read_end(const struct real *real, const struct real_tool *tool, char said[SAID_SIZE]);
 void operator_tend(struct real *real);
 bool operator_finds_health(void *context, uint64_t since);
+/* For a node that waits for the founding mark. */
+void operator_set_mark(const struct real_node *node);
 /* After the faults, while a move or a hint waits. */
 void operator_note_waiting(struct real *real);
 /* For a node that is down and has `gives_up` set. */

@@ -294,7 +294,8 @@ static void accept_loss(struct real *real, struct real_node *node) {
     tool_start(real, &real->loss_tool, &command);
 }
 
-static void found_anew(struct real *real, const struct real_node *node) {
+void operator_set_mark(const struct real_node *node) {
+    struct real *real = node->real;
     struct command_line command;
     char data[PATH_MAX];
     bool has_succeeded;
@@ -312,8 +313,6 @@ void operator_note_waiting(struct real *real) {
         struct real_node *node = &real->nodes[i];
         if (node->report.losses > 0 && !injector_awaits_volume(real->run->injector))
             accept_loss(real, node);
-        if (node->report.awaits_mark && injector_node_has_mark(real->run->injector, i))
-            found_anew(real, node);
         if (node->report.lost_ranges == 0 || node->was_told_to_stop)
             node->lost_keys_since = now;
         if (!instant_reached(

@@ -105,6 +105,8 @@ void real_truth_note_report(struct real_node *node) {
                          report->map);
     injector_note_founding(run->injector, node->index, report->awaits_mark,
                            report->is_ready && report->out_of_sync == 0);
+    if (report->awaits_mark && injector_node_has_mark(run->injector, node->index))
+        operator_set_mark(node);
     note_state(&record->marked_since, report->serves && !report->awaits_mark, now);
     note_state(&record->ready_since, report->serves || record->ready_since != UINT64_MAX, now);
     note_state(&record->informed_since, report->is_ready && report->out_of_sync == 0, now);
