@@ -1,10 +1,5 @@
 # All nodes restart without their volumes. They serve nothing, and go on when the volumes return.
-# proof: engine/node/peers/gate.c
-# - (node->identity.is_marked && write_floor_has_heard_all(node)
-# + (write_floor_has_heard_all(node)
-# proof: engine/node/peers/gate.c
-# - if (!node->identity.is_marked) return
-# + if (false) return
+# proof: tests/planted/empty_nodes_found_unmarked.patch
 name: missing_volumes_found_nothing
 duration: 6s
 cluster: {nodes: 3, partitions: 4}

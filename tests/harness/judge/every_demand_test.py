@@ -76,9 +76,10 @@ race:
                {at: 400ms, client: c1, node: n1, set: k2}]
   faults: [{at: 300ms, kind: pause, nodes: n1}]
 wiped:
+  duration: 6s
   clients: [{name: c, retries: 2}]
   operations: [{at: 100ms, client: c1, set: k1}, {at: 110ms, client: c1, incr: k2},
-               {at: 800ms, client: c1, get: k1, reply: value}]
+               {at: 5s, client: c1, get: k1, reply: value}]
   faults: [{at: 300ms, for: 10ms, kind: disk_wipe, nodes: all}]
   expect: {replies: measured}
 rolled_back:

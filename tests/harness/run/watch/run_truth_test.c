@@ -54,7 +54,7 @@ static struct run_result run_trial(struct trial trial) {
                    "cluster: {nodes: 3, partitions: %u, keyspace: {n: 3, r: 2, w: 2}}\n"
                    "operations: [{at: 500ms, client: c1, set: k0}]\n"
                    "expect: {replica_monotone: off, acknowledgements: off, compared: off, "
-                   "in_sync: off}\nfaults: [%s]\n",
+                   "in_sync: off, founding: off}\nfaults: [%s]\n",
                    trial.duration, trial.has_many_partitions ? 1024 : 8, trial.faults);
     struct scenario *scenario = scenario_text_load(text, problem, sizeof problem);
     if (scenario == NULL)
