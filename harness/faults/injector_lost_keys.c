@@ -48,15 +48,21 @@ static void look(struct injector *injector, uint32_t index, const struct node *n
     seen_losses_take(&injector->nodes[index].seen, node, injector->started_at[index]);
 }
 
+static void note_acceptance(struct injector *injector, uint32_t index) {
+    struct instant now = world_now(injector->world);
+    replica_samples_forget(injector->samples, index, now);
+    truth_note_acceptance(injector->history, index, now.nanoseconds);
+    injector->nodes[index].gives_up = true;
+}
+
 /* As the command does, the operator repeats the acceptance until a new loss appears. */
 static void accept(struct injector *injector, uint32_t index, struct node *node) {
     struct instant now = world_now(injector->world);
     struct buffer *seen = &injector->nodes[index].description;
-    replica_samples_forget(injector->samples, index, now);
-    truth_note_acceptance(injector->history, index, now.nanoseconds);
-    injector->nodes[index].gives_up = true;
-    if (losses_accept(node, buffer_bytes(seen), UINT32_MAX) == ACCEPT_COVERS_ALL)
+    if (losses_accept(node, buffer_bytes(seen), UINT32_MAX) == ACCEPT_COVERS_ALL) {
+        note_acceptance(injector, index);
         return;
+    }
     buffer_clear(seen);
     injector->nodes[index].waits_since.nanoseconds =
         now.nanoseconds - duration_of_seconds(LOOK_SECONDS - 1).nanoseconds;
@@ -106,6 +112,7 @@ void injector_check_acceptance(struct injector *injector, uint32_t node,
     const char *unseen =
         seen_losses_miss(&injector->nodes[node].seen, *injector->nodes[node].running,
                          injector->started_at[node], hit);
+    note_acceptance(injector, node); /* One that meets a new loss may still end the others. */
     if (unseen != NULL)
         history_fail(injector->history,
                      VIOLATION(ORACLE_MARGINS, world_now(injector->world), .node = named(node),
