@@ -6,7 +6,7 @@
 # - && !is_restated(state, loaded->object)
 # +
 name: owner_leaves_during_a_write
-seed_offset: 960102
+seed_offset: 960113
 duration: 5s
 cluster:
   nodes: 5

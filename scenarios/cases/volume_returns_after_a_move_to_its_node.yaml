@@ -31,4 +31,4 @@ disk: {unsynced: lost, read_latency: {low: 100us}, write_latency: {low: 50us}}
 reaches:
   - {figure: writes_lost, at_least: 1}
   - {figure: restarts, at_least: 1}
-seed_offset: 92047
+seed_offset: 92053
