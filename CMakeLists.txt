@@ -56,16 +56,17 @@ endif()
 if(DUNLIN_PROFILE STREQUAL "generate")
     set(DUNLIN_WHOLE_PROGRAM OFF)
 endif()
+# gcc clears and copies larger structs with string instructions, which are slow to start.
+if(CMAKE_C_COMPILER_ID STREQUAL "GNU" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+    set(NO_STRING_INSTRUCTIONS -mstringop-strategy=libcall)
+endif()
 # Both programs need a fifth less processor time with this, and half a minute to link. The objects
 # hold machine code as well, so that all other programs link as quickly as ever.
 if(DUNLIN_WHOLE_PROGRAM AND DUNLIN_PROGRAMS AND CMAKE_C_COMPILER_ID STREQUAL "GNU" AND
    CMAKE_BUILD_TYPE STREQUAL "Release")
     add_compile_options(-flto=auto -ffat-lto-objects)
     add_link_options($<IF:$<BOOL:$<TARGET_PROPERTY:WHOLE_PROGRAM>>,-flto=auto,-fno-lto>)
-    # gcc clears and copies larger structs with string instructions, which are slow to start.
-    if(CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
-        add_compile_options(-mstringop-strategy=libcall)
-    endif()
+    add_compile_options(${NO_STRING_INSTRUCTIONS})
 elseif(DUNLIN_TESTS AND CMAKE_C_COMPILER_ID STREQUAL "GNU" AND NOT DUNLIN_SANITIZE_THREADS AND
        NOT CMAKE_EXE_LINKER_FLAGS MATCHES "-fuse-ld")
     # The tests are hundreds of programs, which gold links faster. Newer systems do not have it.
@@ -151,6 +152,9 @@ target_link_libraries(dunlin_lua PUBLIC dunlin_resp PRIVATE PkgConfig::LUA m)
 file(GLOB_RECURSE NODE_SOURCES CONFIGURE_DEPENDS engine/node/*.c)
 add_library(dunlin_node STATIC ${NODE_SOURCES})
 target_link_libraries(dunlin_node PUBLIC dunlin_cluster dunlin_redis dunlin_store PkgConfig::NETTLE)
+# Every request clears several messages, so all builds of these two do that quickly.
+target_compile_options(dunlin_cluster PRIVATE ${NO_STRING_INSTRUCTIONS})
+target_compile_options(dunlin_node PRIVATE ${NO_STRING_INSTRUCTIONS})
 
 if(DUNLIN_COVERAGE)
     foreach(floor base data store placement cluster resp redis node)

@@ -70,9 +70,14 @@ __attribute__((noinline)) static struct reader take_optional(struct reader from,
         if (body->failed)
             break;
 #define AS_TAKE(own_tag, type, member, since)                                                      \
-    if (tag == (own_tag))                                                                          \
-        message->member = TAKE_##type;
-        PEER_OPTIONAL_FIELDS(AS_TAKE)
+    case own_tag:                                                                                  \
+        message->member = TAKE_##type;                                                             \
+        break;
+        switch (tag) {
+            PEER_OPTIONAL_FIELDS(AS_TAKE)
+        default:
+            break;
+        }
 #undef AS_TAKE
     }
     return from;

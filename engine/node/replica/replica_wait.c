@@ -29,7 +29,10 @@ static void enqueue(struct node *node, bool durable, const struct acknowledgemen
     queue->items[last] = *item;
     queue->count++;
     module_wake(node, MODULE_ANSWERS);
-    if (durable && node->config.store.sync != STORE_SYNC_ALWAYS)
+    if (!durable)
+        return;
+    node->replica->rollback.last_awaited = item->sequence;
+    if (node->config.store.sync != STORE_SYNC_ALWAYS)
         store_want_durable(node->store, item->sequence);
 }
 

@@ -134,7 +134,7 @@ static void a_position_that_is_cut_or_syncs_more_than_it_writes_is_refused(void 
         assert_int_equal(reader_finished(&reader), size == bytes.size);
         assert_true(reader.failed || (read.synced == 50 && read.written == 52));
     }
-    bytes.data[bytes.size - 1] = 53;
+    bytes.data[bytes.size - sizeof(uint32_t)] = 53;
     struct reader reader = reader_of(buffer_bytes(&bytes));
     (void)log_position_decode(&reader);
     assert_true(reader.failed);

@@ -2,23 +2,29 @@
 
 #include "engine/base/min_max.h"
 
+/* Nearly every write carries a position, so it has a fixed size. */
+enum { INCARNATION_AT = 4, WRITTEN_AT = 12, UNSYNCED_AT = 20, POSITION_SIZE = 24 };
+
 void log_position_encode(const struct log_position *position, struct buffer *to) {
     CHECK(position->synced <= position->written);
-    buffer_put_u32(to, position->directory);
-    buffer_put_u64(to, position->incarnation);
-    buffer_put_varint(to, position->written);
-    buffer_put_varint(to, position->written - position->synced);
+    uint64_t written = min_u64(position->written, position->synced + UINT32_MAX);
+    uint32_t unsynced = (uint32_t)(written - position->synced);
+    uint8_t *at = buffer_reserve(to, POSITION_SIZE);
+    memcpy(at, &position->directory, sizeof position->directory);
+    memcpy(at + INCARNATION_AT, &position->incarnation, sizeof position->incarnation);
+    memcpy(at + WRITTEN_AT, &written, sizeof written);
+    memcpy(at + UNSYNCED_AT, &unsynced, sizeof unsynced);
+    to->size += POSITION_SIZE;
 }
 
 struct log_position log_position_decode(struct reader *from) {
-    struct log_position position;
-    position.directory = reader_u32(from);
-    position.incarnation = reader_u64(from);
-    position.written = reader_varint(from);
-    uint64_t unsynced = reader_varint(from);
-    from->failed |= unsynced > position.written;
-    position.synced = position.written - unsynced;
-    return position;
+    const uint8_t *at = reader_take(from, POSITION_SIZE).data;
+    if (from->failed)
+        return (struct log_position){0};
+    uint64_t written = load_u64(at + WRITTEN_AT), unsynced = load_u32(at + UNSYNCED_AT);
+    from->failed = unsynced > written;
+    return (struct log_position){load_u32(at), load_u64(at + INCARNATION_AT), written - unsynced,
+                                 written};
 }
 
 /* --- of another member ------------------------------------------------------------------------ */
@@ -47,8 +53,8 @@ static bool stands_for(const struct log_position *kept, const struct log_positio
                                                   kept->incarnation == 0 || told->incarnation == 0);
 }
 
-bool peer_positions_merge(struct peer_positions *kept, const struct log_position *told,
-                          bool is_own_word) {
+__attribute__((noinline)) static bool merge(struct peer_positions *kept,
+                                            const struct log_position *told, bool is_own_word) {
     uint32_t at = 0;
     while (at < kept->count && !stands_for(&kept->of[at], told))
         at++;
@@ -69,6 +75,17 @@ bool peer_positions_merge(struct peer_positions *kept, const struct log_position
     }
     kept->of[at] = merged;
     return is_news;
+}
+
+/* Most often the present life has just advanced. */
+bool peer_positions_merge(struct peer_positions *kept, const struct log_position *told,
+                          bool is_own_word) {
+    struct log_position *first = &kept->of[0];
+    if (!log_position_is_of_life(first, told) || told->synced < first->synced ||
+        told->written <= first->written || kept->count == 0)
+        return merge(kept, told, is_own_word);
+    *first = *told;
+    return true;
 }
 
 /* --- of this node ----------------------------------------------------------------------------- */

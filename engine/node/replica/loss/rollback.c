@@ -6,14 +6,8 @@
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica_state.h"
 
-/* The record grows with the members, so larger clusters save it less often. So does a node whose
- * disk has a queue of writes. */
-enum {
-    SAVE_EVERY_MILLISECONDS = 100,
-    MEMBERS_PER_INTERVAL = 8,
-    BUSY_INTERVALS = 10,
-    BUSY_QUEUE = 16
-};
+enum { SAVE_EVERY_MILLISECONDS = 100, SAVES_PER_HEARTBEAT_MAX = 5 };
+enum { MEMBERS_PER_INTERVAL = 8, BUSY_INTERVALS = 10, BUSY_QUEUE = 16 };
 
 static struct peer_positions *positions_of(const struct node *node, uint32_t member) {
     return &loss_peer_of(&node->replica->loss, member)->positions;
@@ -49,6 +43,17 @@ void rollback_load(struct node *node, struct bytes saved) {
     rollback_save_again(node);
 }
 
+/* The record grows with the members, so larger clusters save it less often. So does a node whose
+ * disk has a queue of writes. */
+static struct duration pause_after_save(const struct node *node) {
+    size_t queued = node->replica->written.count + node->replica->durable.count;
+    uint64_t intervals =
+        (queued > BUSY_QUEUE ? BUSY_INTERVALS : 1) + members_count(node) / MEMBERS_PER_INTERVAL;
+    uint64_t interval = max_u64(duration_of_milliseconds(SAVE_EVERY_MILLISECONDS).nanoseconds,
+                                node->config.gossip_interval.nanoseconds / SAVES_PER_HEARTBEAT_MAX);
+    return (struct duration){intervals * interval};
+}
+
 /* Later changes wait until the life is durable, or a slow disk would never get that far. */
 void rollback_save(struct node *node) {
     struct rollback *rollback = &node->replica->rollback;
@@ -65,11 +70,7 @@ void rollback_save(struct node *node) {
         records_want_sync(&node->replica->records);
         rollback->record = LIFE_IS_STAGED;
     }
-    size_t queued = node->replica->written.count + node->replica->durable.count;
-    uint64_t intervals =
-        (queued > BUSY_QUEUE ? BUSY_INTERVALS : 1) + members_count(node) / MEMBERS_PER_INTERVAL;
-    rollback->saves_at =
-        instant_after(node->now, duration_of_milliseconds(intervals * SAVE_EVERY_MILLISECONDS));
+    rollback->saves_at = instant_after(node->now, pause_after_save(node));
     rollback->is_unsaved = false;
 }
 
@@ -98,25 +99,25 @@ static bool is_life_durable(struct node *node) {
     return rollback->record == LIFE_IS_DURABLE;
 }
 
-/* Promises count as data, because the ceiling is all that the disk has of them. */
+/* Promises count as data, because the ceiling is all that the disk has of them. A write that waits
+ * for no sync counts once it has one, because until then a power loss could take it too. */
 void rollback_refresh(struct node *node) {
     struct rollback *rollback = &node->replica->rollback;
     if (node->member_places == 1 || (rollback->record != LIFE_IS_DURABLE && !is_life_durable(node)))
         return;
-    const struct own_life *life = &rollback->lives.of[rollback->lives.count - 1];
     uint64_t last =
         max_u64(rollback->last_write, node->replica->records.list[NODE_RECORD_CEILING].sequence);
-    struct log_position now = {.directory = own_directory(node),
-                               .incarnation = life->incarnation,
-                               .synced = min_u64(last, store_durable(node->store)),
-                               .written = min_u64(last, store_written(node->store))};
-    now.written = max_u64(now.written, now.synced);
-    if (now.written == rollback->own.written && now.synced == rollback->own.synced &&
-        log_position_is_of_life(&now, &rollback->own))
+    uint64_t synced = min_u64(last, store_durable(node->store)), written = synced;
+    if (rollback->last_awaited > synced && last > synced)
+        written = max_u64(synced, min_u64(last, store_written(node->store)));
+    struct log_position *own = &rollback->own;
+    if (synced == own->synced && written <= own->written && own->directory == own_directory(node))
         return;
-    rollback->own = now;
+    *own = (struct log_position){own_directory(node),
+                                 rollback->lives.of[rollback->lives.count - 1].incarnation, synced,
+                                 written};
     buffer_clear(&node->peers->position);
-    log_position_encode(&now, &node->peers->position);
+    log_position_encode(own, &node->peers->position);
     node->peers->position_changes++;
 }
 

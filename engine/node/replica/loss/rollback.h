@@ -25,6 +25,7 @@ struct rollback {
     enum life_record record;
     struct log_position own; /* as it was told last */
     uint64_t last_write;     /* The sequence number of this life's last write of data. */
+    uint64_t last_awaited;   /* The same of the last one whose answer waits for a sync. */
     struct instant saves_at; /* Positions change with every write, and are saved no sooner. */
     bool is_unsaved;
     bool is_possible; /* The process began on a disk of which peers may know more. */
