@@ -43,7 +43,7 @@ struct peers {
     uint32_t changes_told; /* of these, by peers_next_change() */
     struct instant expected_until; /* no member is expected later: member_health_expect() */
     struct buffer position;        /* of this node's log: replica/loss/rollback.h */
-    uint64_t position_changes;     /* Each link carries a new position once. */
+    uint64_t position_changes;
     uint32_t retired_links;
     bool was_minority;       /* at the last heartbeat: member_health_is_minority() */
     bool has_heard_identity; /* from any member, of any cluster, since the start */
@@ -55,6 +55,13 @@ void peers_deinit(struct node *node);
 void peers_add_member(struct node *node, uint32_t member);
 /* Its links are closed, and peers_next_change() tells of them. It is never dialled again. */
 void peers_remove_member(struct node *node, uint32_t member);
+
+/* An empty buffer for the position of this node's log, which each link then carries once. */
+static inline struct buffer *peers_renew_position(struct peers *peers) {
+    peers->position_changes++;
+    buffer_clear(&peers->position);
+    return &peers->position;
+}
 
 /* Whether the link or the floor of an expected member has yet to come. */
 bool peers_expect_any(struct node *node);

@@ -52,7 +52,7 @@ static void log_report(struct node *node) {
         MARK(node, LOSS_REPORTED);
         narrate(node, NOTE_ERROR,
                 "may have lost acknowledged writes, because other replicas lack the same data: "
-                "bring a disk or a backup back, or run `dunlin cluster accept-loss`");
+                "bring a disk back, or run `dunlin cluster accept-loss`");
     }
     losses->is_logged = holes->count > 0 && (losses->is_logged || holes->reported > 0);
 }

@@ -192,7 +192,7 @@ void status_verdict_print(const struct screen *screen, const struct cluster_view
     if (view->unit == FAILS_HOST)
         status_hosts_print(screen, view);
     if (status_losses_print(screen->file, view))
-        fputs("Acknowledged writes may be lost. Bring a disk or a backup back, or run `dunlin "
+        fputs("Acknowledged writes may be lost. Bring a disk back, or run `dunlin "
               "cluster accept-loss`.\n`dunlin copies KEY` says whether a key may be affected.\n",
               screen->file);
     if (view->map_is_stuck)

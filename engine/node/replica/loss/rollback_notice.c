@@ -1,0 +1,75 @@
+/* What a node concludes from the positions that a peer remembers (rollback.h). */
+#include "engine/base/mark.h"
+#include "engine/node/core/narration.h"
+#include "engine/node/peers/peers.h"
+#include "engine/node/replica/replica_state.h"
+
+static void lose_writes(struct node *node, const char *why) {
+    MARK(node, ROLLBACK_NOTICED);
+    narrate(node, NOTE_WARNING, why);
+    replica_note_loss(node, LOSS_ROLLED_BACK, TRUST_ALL_PARTITIONS);
+    loss_note_news(node);
+    rollback_refresh(node);
+}
+
+static void check_own(struct node *node, const struct log_position *told) {
+    struct loss_state *loss = &node->replica->loss;
+    if (told->directory != (uint32_t)loss->holes.directories.own) {
+        if (!loss->holes.is_restored)
+            return;
+        holes_miss_original(&loss->holes);
+        lose_writes(node,
+                    "was restored into a cluster that has gone on, and refills from the others");
+        return;
+    }
+    switch (own_lives_check(&node->replica->rollback.lives, told, store_written(node->store))) {
+    case LOG_IS_WHOLE:
+        break;
+    case LOG_LACKS_UNSYNCED:
+        loss_doubt_log(node, "hears that its log has lost writes which were not synced: it answers "
+                             "once it has compared with the others");
+        loss->lacks_unsynced = loss->doubts_log;
+        loss_note_news(node);
+        rollback_save_again(node);
+        break;
+    case LOG_IS_ROLLED_BACK:
+        holes_roll_back(&loss->holes, loss_draw_directory(node));
+        lose_writes(node, "hears that its disk has gone back to an earlier state, and refills from "
+                          "the others");
+        break;
+    }
+}
+
+/* The member may have vouched for its data without knowing of that life. */
+static void pass_on(struct node *node, uint32_t member) {
+    struct loss_state *loss = &node->replica->loss;
+    if (loss->holes.count > 0) {
+        holes_forget_sessions(&loss->holes);
+        trust_void_sessions(&node->replica->trust, member);
+    }
+    loss_peer_of(loss, member)->told_digest = 0;
+    loss_peer_of(loss, member)->is_due = true;
+    loss_note_news(node);
+}
+
+bool rollback_hear_all(struct node *node, struct bytes positions) {
+    for (struct reader reader = reader_of(positions); reader.left > 0;) {
+        uint32_t member = member_of_id(node, reader_u64(&reader));
+        struct log_position told = log_position_decode(&reader);
+        if (reader.failed)
+            return false;
+        if (member == MEMBER_NONE)
+            continue;
+        struct peer_positions *kept = &loss_peer_of(&node->replica->loss, member)->positions;
+        if (is_self(node, member)) {
+            check_own(node, &told);
+        } else if (peer_positions_merge(kept, &told, false)) {
+            node->replica->rollback.is_unsaved = true;
+            bool is_of_present_life = node->peers->members[member]->has_told_floor &&
+                                      log_position_is_of_life(&told, &kept->of[0]);
+            if (!is_of_present_life)
+                pass_on(node, member);
+        }
+    }
+    return true;
+}
