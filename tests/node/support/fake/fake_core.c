@@ -556,6 +556,11 @@ void readiness_explain(struct node *node, struct buffer *to) {
     (void)to;
 }
 
+bool node_awaits_mark(const struct node *node) {
+    (void)node;
+    return false;
+}
+
 bool first_placement_is_lost(const struct node *node) {
     (void)node;
     return false;
