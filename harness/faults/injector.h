@@ -101,5 +101,6 @@ struct wrong_trees {
 struct wrong_trees *injector_wrong_trees(struct injector *injector, uint32_t node);
 /* Whether the disk of some node is absent, and will return. */
 bool injector_awaits_volume(const struct injector *injector);
+bool injector_node_awaits_volume(const struct injector *injector, uint32_t node);
 
 #endif

@@ -13,6 +13,10 @@
 /* Both count from when the node began to wait. */
 enum { LOOK_SECONDS = 2, ACCEPT_SECONDS = 3 };
 
+bool injector_node_awaits_volume(const struct injector *injector, uint32_t node) {
+    return injector->nodes[node].awaits_volume;
+}
+
 bool injector_awaits_volume(const struct injector *injector) {
     bool awaits = false;
     for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++)

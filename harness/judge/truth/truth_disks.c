@@ -57,7 +57,7 @@ struct disk {
 };
 
 struct truth_disks {
-    uint64_t last_loss, floor_lost_at;
+    uint64_t last_loss, floor_lost_at, replacements;
     bool may_begin_anew;
     uint32_t count;
     struct disk of[];
@@ -104,6 +104,7 @@ static void replace(struct history *history, uint32_t node, bool is_old_copy, ui
     struct disk *disk = disk_of(history, node);
     note_data_lost(history, disk, now);
     truth_witnesses_note_loss(history, node);
+    history->truth.disks->replacements++;
     disk->fate.is_replaced = true;
     disk->fate.spares = 0;
     disk->is_old_copy = is_old_copy;
@@ -488,6 +489,10 @@ bool truth_is_astray(const struct history *history, uint32_t node) {
 
 bool truth_was_rolled_back(const struct history *history, uint32_t node) {
     return disk_of(history, node)->is_old_copy;
+}
+
+uint64_t truth_replacements(const struct history *history) {
+    return history->truth.disks->replacements;
 }
 
 bool truth_has_former_volume(const struct history *history, uint32_t node) {

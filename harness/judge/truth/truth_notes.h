@@ -151,6 +151,8 @@ bool truth_is_astray(const struct history *history, uint32_t node);
 bool truth_was_rolled_back(const struct history *history, uint32_t node);
 /* Whether that copy is of another directory than the disk that it has replaced. */
 bool truth_has_former_volume(const struct history *history, uint32_t node);
+/* How often any disk was emptied, restored or rolled back. */
+uint64_t truth_replacements(const struct history *history);
 /* Whether the node's write floor is from a rolled-back disk, and it has heard no intact member. */
 bool truth_has_old_floor(const struct history *history, uint32_t node);
 /* When all members last had empty or restored disks at once; 0: never. */

@@ -2,6 +2,7 @@
  *
  *     a node reports a loss                 W replicas of that keyspace lacked data at one time
  *     W replicas lose their disks at once   a node reports it, even if no write was lost
+ *     all volumes that left at once return  linearizable keyspaces report nothing any more
  *
  * A node lacks data from a fault until it has compared with all members. If it says so too early,
  * fewer reports have a cause. If it never says so, the oracle `repair` fails. */
@@ -10,6 +11,7 @@
 #include "engine/node/replica/replica.h"
 #include "harness/judge/claims/claims_internal.h"
 #include "harness/judge/truth/truth_reports.h"
+#include "harness/judge/truth/uptime.h"
 #include "harness/run/cluster/run_health.h"
 #include "harness/run/watch/run_claims.h"
 #include "harness/run/watch/watchers.h"
@@ -20,6 +22,11 @@ struct loss_watch {
     /* These nodes were without their disks at one time, under this map. */
     struct node_set blank;
     uint64_t blank_at, map;
+    /* These volumes left a whole cluster at one time, under this map. */
+    struct absence {
+        struct node_set nodes;
+        uint64_t at, map, replacements;
+    } absence;
 };
 
 WATCHER_STATE(run_begin_losses, losses, 1)
@@ -46,6 +53,17 @@ static bool may_be_damaged(struct run *run, uint32_t node) {
            injector_wrong_trees(run->injector, node)->key_count > 0;
 }
 
+static void note_absence(struct run *run, struct node_set lacking) {
+    struct absence *absence = &run->losses->absence;
+    *absence = (struct absence){lacking, truth_last_loss(run->history), run->history->newest_map,
+                                truth_replacements(run->history)};
+    for (uint32_t node = 0; node_set_next(lacking, &node); node++) {
+        if (!injector_node_awaits_volume(run->injector, node) ||
+            truth_data_lost_at(run->history, node) != absence->at)
+            absence->nodes = (struct node_set){0};
+    }
+}
+
 static void note_lacking(struct run *run) {
     struct loss_watch *watch = run->losses;
     struct node_set lacking = truth_unrepaired(run->history);
@@ -57,6 +75,8 @@ static void note_lacking(struct run *run) {
         if (node_set_includes(watch->together.items[i], lacking))
             return;
     }
+    if (watch->together.count == 0 && !node_set_is_empty(lacking))
+        note_absence(run, lacking);
     if (!node_set_is_empty(lacking))
         *LIST_ADD(&watch->together) = lacking;
 }
@@ -125,6 +145,49 @@ static void note_blank(struct run *run) {
         node_set_put(&watch->blank, node, !truth_has_former_volume(run->history, node));
 }
 
+/* --- a report ends with its cause ------------------------------------------------------------- */
+
+/* Whether those volumes have been back for long enough, and no disk has suffered anything else. */
+static bool has_absence_ended(struct run *run, const struct look *look) {
+    enum { SETTLING_SECONDS = 2 }; /* The simulated operator accepts a loss after three. */
+    const struct absence *absence = &run->losses->absence;
+    const struct history *history = run->history;
+    uint64_t now = world_now(run->world).nanoseconds;
+    uint64_t settling = duration_of_seconds(SETTLING_SECONDS).nanoseconds + history->slack;
+    bool has =
+        !node_set_is_empty(absence->nodes) && absence->map == history->newest_map &&
+        truth_replacements(history) == absence->replacements + node_set_count(absence->nodes);
+    for (uint32_t node = 0; has && node_set_next(look->members, &node); node++) {
+        struct spell spell = history->truth.uptime->nodes[node].spell;
+        has = !injector_node_awaits_volume(run->injector, node) && !may_be_damaged(run, node) &&
+              truth_has_former_volume(history, node) >= node_set_has(absence->nodes, node) &&
+              spell.condition == CONDITION_WELL && spell.since + settling <= now;
+    }
+    return has && !uptime_may_be_slow(history->truth.uptime, look->members, now - settling);
+}
+
+/* No stand-in can have voted while most replicas were away. */
+static void check_ended(struct run *run, const struct look *look) {
+    for (uint32_t index = 0; node_set_next(look->members, &index); index++) {
+        const struct node *node = run->nodes[index].node;
+        uint32_t lost = 0;
+        for (uint32_t i = 0; i < node->config.partition_count; i++)
+            lost |= loss_of_member(node, node->self, (uint16_t)i).lost;
+        for (uint32_t i = 0; i < node->keyspace_count; i++) {
+            if ((lost >> i & 1) == 0 || !node->keyspaces[i].before.linearizable ||
+                !node->keyspaces[i].after.linearizable)
+                continue;
+            history_fail(run->history,
+                         VIOLATION(ORACLE_MARGINS, world_now(run->world), .node = named(index),
+                                   .rule = "a report of lost data outlasts its cause"),
+                         "%s still reports a loss of linearizable keys, although all volumes that "
+                         "left at %.6f s are back",
+                         run->scenario->cluster.nodes[index].name,
+                         (double)run->losses->absence.at / 1e9);
+        }
+    }
+}
+
 void run_watch_losses(struct run *run) {
     struct loss_watch *watch = run->losses;
     struct look look;
@@ -146,6 +209,8 @@ void run_watch_losses(struct run *run) {
     }
     if (!have_all_compared)
         return;
+    if (!is_whole && has_absence_ended(run, &look))
+        check_ended(run, &look);
     if (!node_set_is_empty(watch->blank) && watch->map == run->history->newest_map &&
         run->history->given.count <= 1 && run_following_claims(run) != NULL)
         check_reported(run, &look);
