@@ -368,9 +368,11 @@ static bool restore_and_lose_disk(struct operator_plan *plan) {
     return true;
 }
 
-/* Volumes are given up for lost, their keys move, and then they turn up again. */
+/* Volumes are given up for lost, their keys move, and then they turn up again. Without a node to
+ * join, few keys move. */
 static bool find_volumes_late(struct operator_plan *plan) {
-    if (host_set_count(&plan->members) < MEMBERS_MIN)
+    if (host_set_count(&plan->members) < MEMBERS_MIN ||
+        (host_set_count(&plan->spares) == 0 && !one_in(plan, 4)))
         return false;
     struct host_set nodes = pick(plan, 1 + prng_below(plan->planner->prng, 2)), lost = nodes;
     take_snapshots(plan, nodes);
@@ -410,7 +412,7 @@ static const struct {
     {back_up, 1},
     {save_or_restore_node, 2},
     {restore_and_lose_disk, 2},
-    {find_volumes_late, 1},
+    {find_volumes_late, 3},
 };
 
 static bool try_procedure(struct operator_plan *plan) {

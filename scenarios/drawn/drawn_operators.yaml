@@ -23,6 +23,7 @@ cluster:
         - {name: other, prefix: "other:", n: 1, r: 1, w: 1}
         - {name: other, prefix: "other:", n: 2, r: 1, w: 2}
         - {name: other, prefix: "other:", n: 3, r: 1, w: 3}
+      weights: [1, 2, 1, 1]
   partitions: 8
   request_timeout: 200ms
   gossip_interval: 100ms
@@ -35,7 +36,7 @@ clients:
   - {name: locker, count: 1, node: any, rate: 15, timeout: 700ms, key_prefix: "lock:", keys: 6, mix: {set: 2, get: 2, setnx: 1, remove: 1}}
   - {name: holder, count: 1, node: any, rate: 10, timeout: 700ms, key_prefix: "lease:", keys: 6, mix: {setnx: 4, cas: 2, delifeq: 1, remove: 1}}
   - {name: writer, count: 1, node: any, rate: 8, timeout: 700ms, keys: 12, mix: {set: 4, get: 2, remove: 1}}
-  - {name: other, count: 1, node: any, rate: 4, timeout: 700ms, key_prefix: "other:", keys: 8, mix: {set: 2, get: 1}}
+  - {name: other, count: 1, node: any, rate: 4, timeout: 700ms, key_prefix: "other:", keys: {one_of: [8, 64]}, mix: {set: 2, get: 1}}
 faults:
   - {at: 1s, kind: procedures, how: {one_of: [kill, power]}}
 expect: {margins: checked}
