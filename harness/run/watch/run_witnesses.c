@@ -18,10 +18,13 @@ void run_note_message(struct run *run, uint32_t host, uint32_t sender) {
         truth_witnesses_note_message(run->history, sender, host, world_now(run->world).nanoseconds);
 }
 
-/* A node that has compared with all members has heard all that they remember of it. */
+/* A node that has compared with all members has heard all that they remember of it, unless their
+ * own disks were away. */
 static void check_notice(struct run *run, uint32_t host) {
     const struct history *history = run->history;
-    if (node_set_has(truth_unrepaired(history), host) || truth_disk_was_harmed(history, host) ||
+    struct node_set unrepaired = truth_unrepaired(history);
+    if (node_set_has(unrepaired, host) || truth_disk_was_harmed(history, host) ||
+        (truth_was_rolled_back(history, host) && !node_set_is_empty(unrepaired)) ||
         history->truth.has_met_liar)
         return;
     history_fail(run->history,
