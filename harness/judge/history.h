@@ -393,6 +393,9 @@ bool history_is_covered(struct history *history, uint32_t id, const struct id_se
 /* True when `earlier` had certainly ended before `later` was begun. Then `later` must win: the
  * second of two blind writes stands, whichever node carries them out and however late. */
 bool history_came_before(const struct history *history, uint32_t earlier, uint32_t later);
+/* By how many nanoseconds a ballot may lie ahead of the clocks. A restart puts it there, and each
+ * further one may add to that (docs/internals/consensus.md, "Promises"). */
+uint64_t history_ballot_lead(const struct history *history);
 /* Writes that were begun after this come after the plain write, whatever any clock has said. */
 uint64_t history_reach(const struct history *history, uint32_t id);
 /* A tombstone does not say which client's delete it is. When it is first seen, that delete is under

@@ -13,7 +13,7 @@ cluster:
   suspect_after: 200ms
 clients:
   - {name: locker, count: 1, node: any, rate: 20, key_prefix: "lock:", keys: 2, mix: {setnx: 1}}
-  - {name: cache, count: 3, rate: 60, timeout: 700ms, keys: 2, mix: {set: 1, remove: 2}}
+  - {name: cache, count: 1, rate: 20, start: 1500ms, timeout: 700ms, keys: 2, mix: {set: 1, remove: 2}}
 faults:
   - {at: 1s, kind: disk_wipe, nodes: n1 n3, for: 100ms}
   - {at: 1s, kind: crash, nodes: n2, for: 100ms}

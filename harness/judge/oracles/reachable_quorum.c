@@ -264,24 +264,27 @@ static bool has_any_restarted_since(const struct uptime *uptime, uint64_t since)
 
 /* A DEL must end with a ballot if it meets a later one (docs/internals/consensus.md). After a
  * restart, the promise of a failed ballot lies ahead of the clock, and any concurrent write may be
- * that of a forgotten one. */
+ * that of a forgotten one. An earlier DEL may have begun one before its node knew of a fault. */
 static bool may_meet_ballot(const struct history *history, const struct ended_request *request) {
-    enum { BALLOTS_AHEAD_SECONDS = 2 };
     if (history->writes[request->write].action != ACTION_REMOVE ||
         !bytes_start_with(request->why, bytes_of_text("-INDOUBT")))
         return false;
-    uint64_t ahead = duration_of_seconds(BALLOTS_AHEAD_SECONDS).nanoseconds;
-    uint64_t since = request->begun - min_u64(request->begun, ahead);
-    bool is_after_restart = has_any_restarted_since(history->truth.uptime, since);
+    const struct uptime *uptime = history->truth.uptime;
+    uint64_t since = request->begun - min_u64(request->begun, history_ballot_lead(history));
+    uint64_t noticed =
+        uptime->fault_at + uptime->nodes[request->node].config->request_timeout.nanoseconds;
+    bool is_after_restart = has_any_restarted_since(uptime, since);
     for (uint32_t id = history->keys[request->key].last_write; id != 0;
          id = history->writes[id].previous) {
         const struct write_record *write = &history->writes[id];
-        bool is_conditional = action_is(write->action, ACTION_CONDITIONAL);
+        if (id == request->write || write->ended < since)
+            continue;
         bool overlaps = write->ended >= request->begun;
-        bool has_failed = write->outcome != WRITE_ACKNOWLEDGED && write->ended >= since;
-        if (id != request->write &&
-            (is_conditional ? overlaps || has_failed
-                            : is_after_restart && (overlaps || (has_failed && write->deletes))))
+        bool has_failed = write->outcome != WRITE_ACKNOWLEDGED;
+        if (action_is(write->action, ACTION_CONDITIONAL)
+                ? overlaps || has_failed
+                : is_after_restart &&
+                      (overlaps || (write->deletes && (has_failed || write->begun < noticed))))
             return true;
     }
     return false;

@@ -78,19 +78,24 @@ static bool must_meet(const struct history *history, uint32_t earlier_id,
                : !truth_may_pass_over(history, earlier_id, unasked, span_of(later));
 }
 
-/* Ballots lie ahead of the clocks after a restart, and each further one may add to that
- * (docs/internals/consensus.md, "Promises"). A conditional write is dated at its ballot, and so is
- * a DEL that ends with one. The key's next writes follow. Real nodes show no timestamps. */
-static uint64_t dated_ahead(const struct history *history, const struct write_record *write) {
-    enum { MILLION = 1000000, CEILING_MILLISECONDS = 2000, RESTART_MILLISECONDS = 250 };
-    uint64_t restarts = history->figures[FIGURE_RESTARTS];
+uint64_t history_ballot_lead(const struct history *history) {
+    enum { CEILING_MILLISECONDS = 2000, RESTART_MILLISECONDS = 250, RESTARTS_MAX = 8 };
+    uint64_t restarts = min_u64(history->figures[FIGURE_RESTARTS], RESTARTS_MAX);
     if (history->truth.consensus == NULL || !truth_has_ballots(&history->truth) || restarts == 0)
         return 0;
-    uint64_t dated = write->dated >> TIMESTAMP_LOGICAL_BITS;
+    return duration_of_milliseconds(CEILING_MILLISECONDS + restarts * RESTART_MILLISECONDS)
+        .nanoseconds;
+}
+
+/* A conditional write is dated at its ballot, and so is a DEL that ends with one. The key's next
+ * writes follow. Real nodes show no timestamps. */
+static uint64_t dated_ahead(const struct history *history, const struct write_record *write) {
+    enum { MILLION = 1000000 };
+    uint64_t most = history_ballot_lead(history), dated = write->dated >> TIMESTAMP_LOGICAL_BITS;
     uint64_t ended = history->scenario->world.epoch.milliseconds + write->ended / MILLION;
-    uint64_t ahead = history->truth.is_real ? CEILING_MILLISECONDS + RESTART_MILLISECONDS
-                                            : dated - min_u64(dated, ended);
-    return min_u64(ahead, CEILING_MILLISECONDS + restarts * RESTART_MILLISECONDS) * MILLION;
+    return history->truth.is_real
+               ? most
+               : min_u64(dated - min_u64(dated, ended), most / MILLION) * MILLION;
 }
 
 /* How far the timestamps of two writes may be apart against the order in which they were made. One
