@@ -19,6 +19,10 @@
 struct loss_watch {
     /* Each set of nodes has lacked data at one time, since the cluster was last whole. */
     LIST_OF(struct node_set) together;
+    /* The sets from before, and the nodes that have got an old disk since. Such a disk may be the
+     * only one to know what the others of its set had lost. */
+    LIST_OF(struct node_set) former;
+    struct node_set returned;
     /* These nodes were without their disks at one time, under this map. */
     struct node_set blank;
     uint64_t blank_at, map;
@@ -33,6 +37,7 @@ WATCHER_STATE(run_begin_losses, losses, 1)
 
 void run_forget_losses(struct run *run) {
     LIST_DEINIT(&run->losses->together);
+    LIST_DEINIT(&run->losses->former);
 }
 
 /* By docs/disks.md. A member that is given up counts as a lost disk. */
@@ -68,6 +73,8 @@ static void note_lacking(struct run *run) {
     struct loss_watch *watch = run->losses;
     struct node_set lacking = truth_unrepaired(run->history);
     for (uint32_t node = 0; node < run->scenario->cluster.node_count; node++) {
+        if (node_set_has(lacking, node) && truth_was_rolled_back(run->history, node))
+            node_set_add(&watch->returned, node);
         if (may_be_damaged(run, node))
             node_set_add(&lacking, node);
     }
@@ -218,8 +225,12 @@ void run_watch_losses(struct run *run) {
     /* If all members have begun anew, they learn of their loss only when an old disk returns. */
     for (uint32_t i = 0; truth_may_have_begun_anew(run->history) && i < watch->together.count; i++)
         is_whole &= !node_set_includes(watch->together.items[i], look.members);
-    if (is_whole)
-        watch->together.count = 0;
+    if (!is_whole)
+        return;
+    for (uint32_t i = 0; i < watch->together.count; i++)
+        *LIST_ADD(&watch->former) = watch->together.items[i];
+    watch->together.count = 0;
+    watch->returned = (struct node_set){0};
 }
 
 /* --- a report needs a cause ------------------------------------------------------------------- */
@@ -233,6 +244,12 @@ static bool has_cause(const struct run *run, const struct node *node, struct pla
     for (uint32_t i = 0; i < run->losses->together.count; i++) {
         if (is_cause(run->history, replicas, &place.keyspace->before,
                      run->losses->together.items[i]))
+            return true;
+    }
+    for (uint32_t i = 0; i < run->losses->former.count; i++) {
+        struct node_set lacked = run->losses->former.items[i];
+        if (node_set_meets(lacked, run->losses->returned) &&
+            is_cause(run->history, replicas, &place.keyspace->before, lacked))
             return true;
     }
     return false;
