@@ -336,6 +336,8 @@ add_python_test(server/disk_faults_test server/tools/disk_faults_test.py ${dunli
 add_python_test(server/read_threads_test server/tools/read_threads_test.py
                 $<TARGET_FILE:dunlin_faulty>)
 add_python_test(server/safe_restore_test server/tools/safe_restore_test.py ${dunlin})
+add_python_test(server/operator_access_test server/tools/operator_access_test.py ${dunlin})
+add_python_test(server/buffer_limits_test server/tools/buffer_limits_test.py ${dunlin})
 add_python_test(server/founding_test server/tools/founding_test.py ${dunlin})
 add_python_test(server/closed_handshakes_test server/tools/closed_handshakes_test.py ${dunlin})
 add_python_test(server/oversights_test server/tools/oversights_test.py ${dunlin})

@@ -108,6 +108,7 @@ struct node_figures {
     /* of memory that clients' operations hold: none when nothing is under way */
     uint64_t operation_bytes;
     uint64_t requests_under_way, clients, clients_accepted, clients_refused, siblings_created;
+    uint64_t reserve_used, reserve_size;
     uint64_t sentinel_switches;
     uint64_t flush_keys_spared, flushes_incomplete;                                /* key_flush.h */
     uint64_t clock_refusals;                                                      /* lone_clock.h */

@@ -330,6 +330,7 @@ static void load_settings(struct loader *loader, const char *path,
     const struct cluster_file *first = loader->scenario->file->cluster;
     if (from->limits.memory == NULL && (first == NULL || first->limits.memory == NULL))
         limits_fit(&cluster->node, &loader->scenario->warnings);
+    limits_fit_values(&cluster->node, &loader->scenario->warnings);
     load_nodes(loader, path, from);
     load_keyspaces(loader, path, from);
 }

@@ -105,6 +105,11 @@ bool client_open(struct client *client, const struct client_options *options) {
     return log_in(client);
 }
 
+bool client_claim_reserve(struct client *client) {
+    freeReplyObject(client_ask(client, "DADDRESS"));
+    return client->connection != NULL;
+}
+
 /* --- asking ----------------------------------------------------------------------------------- */
 
 redisReply *client_receive(struct client *client) {

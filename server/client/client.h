@@ -58,6 +58,9 @@ struct client {
 
 /* Ends an earlier connection, connects and logs in. */
 bool client_open(struct client *client, const struct client_options *options);
+/* Beyond its limit on clients, a node runs most commands only after an admin command. This sends
+ * one that changes nothing. False when the connection is lost. */
+bool client_claim_reserve(struct client *client);
 void client_close(struct client *client);
 
 /* Returns the next reply, or null for an error. If no reply comes, also closes the connection. */

@@ -1,6 +1,7 @@
 /* dunlin serve: one node, until it is told to stop. */
 #include "engine/node/core/budget.h"
 #include "server/client/address.h"
+#include "server/daemon/config/client_limit.h"
 #include "server/daemon/config/config_check.h"
 #include "server/daemon/config/daemon_rows.h"
 #include "server/daemon/config/io_thread_count.h"
@@ -40,36 +41,12 @@ static const char USAGE[] =
     "usage: dunlin serve [--config FILE] [OPTIONS]\n"
     "\n"
     "Runs one node in the foreground; SIGTERM and SIGINT stop it gracefully. SIGHUP reloads\n"
-    "certificates, users, secrets and the log level.\n"
+    "certificates, users, secrets, limits.clients and the log level.\n"
     "\n" OPTIONS_HERE "\n"
     "examples:\n"
     "  dunlin serve --dir /tmp/one --listen 127.0.0.1:7000 --founding always\n"
     "  dunlin serve --config /etc/dunlin/n1.yaml --sync always\n"
     "  dunlin serve --config /etc/dunlin/n1.yaml --check\n";
-
-/* Takes no more clients than there are descriptors for. False when there are too few to work
- * with. */
-static bool share_descriptors(uint64_t limit, struct node_config *node,
-                              struct host_options *options, struct buffer *problem) {
-    uint64_t for_loops = (options->monitor != NULL ? HTTP_DESCRIPTORS : 0) +
-                         (uint64_t)options->io_threads * IO_THREAD_DESCRIPTORS;
-    struct descriptor_shares shares;
-    if (limit < for_loops ||
-        !descriptors_share(limit - for_loops, node->member_count, node->clients_max, &shares)) {
-        text_append(problem, "the system allows this process only ");
-        text_append_u64(problem, limit);
-        text_append(problem, " file descriptors: raise the limit (ulimit -n, LimitNOFILE=)");
-        return false;
-    }
-    if (shares.clients < node->clients_max) {
-        note_report(NOTE_INFO,
-                    "takes %u clients at once, not %u: the system allows %llu file descriptors",
-                    shares.clients, node->clients_max, (unsigned long long)limit);
-        node->clients_max = shares.clients;
-    }
-    options->files_max = shares.files;
-    return true;
-}
 
 /* Beside the store's own memory, all clients and peers of this node share one budget. */
 static void print_memory(const struct node_config *node) {
@@ -113,8 +90,15 @@ static int run(const struct host_source *source, struct monitor *monitor, struct
     uint64_t descriptors = descriptors_raise();
     if (!io_thread_count_choose(config, descriptors, &options.io_threads, problem))
         return EXIT_USAGE;
-    if (!share_descriptors(descriptors, &node, &options, problem))
+    options.loop_descriptors =
+        (monitor != NULL ? HTTP_DESCRIPTORS : 0) + options.io_threads * IO_THREAD_DESCRIPTORS;
+    const struct client_demand demand = {.wanted = node.clients_max,
+                                         .loop_descriptors = options.loop_descriptors};
+    struct descriptor_shares shares;
+    if (!client_limit_choose(&node, demand, &shares, problem))
         return EXIT_FAILED;
+    node.clients_max = shares.clients;
+    options.files_max = shares.files;
     uint64_t kept_bytes = node.memory_bytes_max / KEPT_PAGES_ONE_IN;
     spare_memory_begin(node.memory_bytes_max);
     host_memory_keep_pages(kept_bytes);

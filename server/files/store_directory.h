@@ -57,6 +57,8 @@ struct store_directory {
 MUST_USE bool store_directory_open(struct store_directory *directory, const char *path,
                                    struct buffer *problem);
 void store_directory_close(struct store_directory *directory);
+/* Closes idle files beyond so many. Busy ones are closed when later files are opened. */
+void store_directory_limit(struct store_directory *directory, size_t open_max);
 
 /* Opens the file, and makes it when asked to. Null with *status when it cannot. */
 struct store_file *store_directory_acquire(struct store_directory *directory, struct file_id file,

@@ -55,6 +55,16 @@ static bool close_idle(struct store_directory *directory) {
     return true;
 }
 
+static void close_beyond(struct store_directory *directory, size_t count) {
+    while (directory->files.count > count && close_idle(directory))
+        continue;
+}
+
+void store_directory_limit(struct store_directory *directory, size_t open_max) {
+    directory->open_max = open_max;
+    close_beyond(directory, open_max);
+}
+
 static bool make_checkpoint(const struct store_directory *directory, uint32_t checkpoint) {
     char name[CHECKPOINT_NAME_SIZE];
     checkpoint_name(checkpoint, name);
@@ -94,8 +104,7 @@ static struct store_file *open_file(struct store_directory *directory, struct fi
     uint64_t key = map_id(id);
     if (key == 0)
         return NULL;
-    if (directory->files.count >= directory->open_max)
-        (void)close_idle(directory);
+    close_beyond(directory, directory->open_max - 1);
     id_map_make_room(&directory->files);
     struct store_file *file = memory_allocate_zeroed(1, sizeof *file);
     file->file = id;

@@ -69,6 +69,7 @@ static void too_many_clients_are_refused_and_the_others_served(void **state) {
     assert_string_equal(small_cluster_ask(cluster, 0, "SET", "k", "v", NULL), "+OK");
     struct link_id second = small_cluster_open(cluster, 0, LINK_CLIENT);
     struct link_id third = small_cluster_open(cluster, 0, LINK_CLIENT);
+    small_cluster_send_raw(cluster, 0, third, bytes_of_text("PING\r\n"));
     small_cluster_run(cluster, duration_of_milliseconds(1));
     assert_true(small_cluster_is_open(cluster, 0, second));
     assert_false(small_cluster_is_open(cluster, 0, third));

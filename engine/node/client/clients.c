@@ -10,7 +10,7 @@
 #include "engine/node/listing/listing.h"
 #include "engine/node/peers/peers.h"
 
-enum { SERVED_PER_STEP_MAX = 1024, REFUSAL_QUIET_SECONDS = 10, START_WAITED_SECONDS = 60 };
+enum { SERVED_PER_STEP_MAX = 1024, START_WAITED_SECONDS = 60 };
 
 /* --- as they come ----------------------------------------------------------------------------- */
 
@@ -35,32 +35,15 @@ void clients_end_input(struct node *node, struct node_link *link, struct duratio
     session_end_input(link->session);
 }
 
-static void refuse(struct node *node, struct node_link *link, enum close_reason reason,
-                   const char *reply) {
-    buffer_append(link_output(node, link), bytes_of_text(reply));
-    link_close(node, link, reason);
-}
-
 void clients_refuse_early(struct node *node, struct node_link *link) {
-    refuse(node, link, CLOSE_STARTING, "-LOADING the node is recovering what it holds\r\n");
-}
-
-/* Says so, but not for each of a flood. */
-static void refuse_surplus_client(struct node *node, struct node_link *link) {
-    refuse(node, link, CLOSE_CLIENT_LIMIT, "-ERR max number of clients reached\r\n");
-    node->figures.clients_refused++;
-    if (!instant_reached(node->now, node->clients->refusal_quiet_until))
-        return;
-    node->clients->refusal_quiet_until =
-        instant_after(node->now, duration_of_seconds(REFUSAL_QUIET_SECONDS));
-    narrate(node, NOTE_WARNING, "refuses clients: as many are connected as may be at once");
+    buffer_append(link_output(node, link),
+                  bytes_of_text("-LOADING the node is recovering what it holds\r\n"));
+    link_close(node, link, CLOSE_STARTING);
 }
 
 void clients_accept(struct node *node, struct node_link *link) {
-    if (!strangers_make_room(node)) {
-        refuse_surplus_client(node, link);
-        return;
-    }
+    strangers_make_room(node);
+    reserve_accept(node, link);
     node->figures.clients_accepted++;
     if (users_anonymous(&node->clients->users) == NULL)
         strangers_add(node, link);
@@ -216,6 +199,7 @@ void clients_init(struct node *node) {
 
 void clients_forget(struct node *node, struct node_link *link) {
     strangers_remove(node, link);
+    reserve_remove(node, link);
     deadlines_cancel(&node->deadlines, &link->delay_timer);
     deadlines_cancel(&node->deadlines, &link->wait_timer);
     if (link->session != NULL)
@@ -232,6 +216,7 @@ void clients_deinit(struct node *node) {
     }
     sentinel_deinit(node);
     LIST_DEINIT(&node->clients->slices);
+    LIST_DEINIT(&node->clients->reserve.links);
     command_stats_deinit(&node->clients->stats);
     script_cache_deinit(&node->clients->scripts);
     users_deinit(&node->clients->users);

@@ -37,3 +37,13 @@ void limits_fit(struct node_config *config, struct buffer *warnings) {
     config->clients_max = (uint32_t)fit("limits.clients", config->clients_max,
                                         part / BUDGET_CLIENT_BYTES, text_append_u64, warnings);
 }
+
+void limits_fit_values(struct node_config *config, struct buffer *warnings) {
+    uint64_t needed = config->value_bytes_max * VALUES_PER_PART;
+    if (config->peer_output_bytes_max >= needed)
+        return;
+    config->peer_output_bytes_max = needed;
+    text_append(warnings, "limits.peer_output: raised to ");
+    quantity_append_size(warnings, needed);
+    text_append(warnings, ", which limits.value needs\n");
+}

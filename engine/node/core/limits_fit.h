@@ -12,5 +12,8 @@
 
 /* Appends one line to `warnings` for each limit that it changes. */
 void limits_fit(struct node_config *config, struct buffer *warnings);
+/* Raises limits.peer_output to the values of one request, with such a line. With less, one large
+ * write would make its replicas count as overloaded. */
+void limits_fit_values(struct node_config *config, struct buffer *warnings);
 
 #endif

@@ -107,13 +107,14 @@ enum { NODE_KEY_BYTES_MAX = 32768 };
     X(limits, requests, SETTING_NUMBER(1, 1 << 24), requests_max, "65536",                         \
       "requests under way; further ones are answered `-BUSY`")                                     \
     X(limits, clients, SETTING_NUMBER(1, UINT32_MAX), clients_max, "10000",                        \
-      "connections of clients")                                                                    \
+      "connections of clients, beside [a reserve](resources.md#the-operators-reserve). A reload "  \
+      "applies it")                                                                                \
     X(limits, pipeline, SETTING_NUMBER(1, UINT32_MAX), pipeline_max, "1024",                       \
       "commands of one connection that run side by side; further ones wait")                       \
     X(limits, client_output, SETTING_SIZE(64 << 10, UINT64_MAX), client_output_bytes_max, "64MiB", \
       "bytes of replies that a client has not taken yet")                                          \
     X(limits, peer_output, SETTING_SIZE(1 << 20, UINT64_MAX), peer_output_bytes_max, "64MiB",      \
-      "bytes that another member has not taken yet")                                               \
+      "bytes that another member has not taken yet. It is raised to four times `value`")           \
     X(limits, memory, SETTING_SIZE(BUDGET_BYTES_MIN, UINT64_MAX), memory_bytes_max, "256MiB",      \
       "everything that clients and other nodes can make this node hold: see "                      \
       "[Memory](../deploy.md#memory). In a node's file, the default is a quarter of what the "     \

@@ -59,6 +59,7 @@ struct node_link {
     struct instant told;
     uint64_t queued;  /* bytes given to the host since it last said that all had left */
     uint64_t counted; /* of a peer link: what the budget has for it */
+    uint64_t large_reply;   /* of a peer link: the largest that has crossed the limit on replies */
     uint64_t told_position; /* of a peer link: `position_changes` when it last carried that */
     struct dial_back dial_back;
     struct map_offer map_offer;
@@ -67,6 +68,7 @@ struct node_link {
     struct buffer certified;     /* the names in the TLS certificate of a peer */
     struct deadline delay_timer; /* of a client whose login or Sentinel question waits */
     struct deadline wait_timer;  /* of a client: session_waits.c */
+    bool is_in_reserve;          /* of a client: reserve.h */
 
     /* strangers.c: a client without the password, and its neighbours in the list */
     bool is_stranger;

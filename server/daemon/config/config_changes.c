@@ -4,7 +4,7 @@
 #include "server/text/quoting.h"
 #include "server/yaml/config_file.h"
 
-static const char *const RELOADED[] = {"log_level", "databases"};
+static const char *const RELOADED[] = {"log_level", "databases", "clients"};
 
 static void name_if(bool differs, const char *group, const char *key, struct buffer *keys) {
     if (differs)

@@ -71,14 +71,17 @@ static uint64_t default_hints(uint64_t disk) {
     return min_u64(max_u64(disk / ONE_IN >> 30, 1), GIBIBYTES_MAX) << 30;
 }
 
-/* Limits that the file leaves out are made small enough for a small memory, without a word. */
+/* Limits that the file leaves out are made to fit the memory that the node will have, which a large
+ * limits.value raises. That needs no warning. */
 static void apply_limits(struct settings *settings, const struct limits_texts *limits,
                          uint64_t share, struct node_config *node) {
-    const struct limits_texts first = {.memory = limits->memory};
+    const struct limits_texts first = {.memory = limits->memory, .value = limits->value};
     struct buffer unsaid = {0};
     node->memory_bytes_max = default_memory(share);
     apply(settings, "limits.", &LIMITS_TABLE, &first, node);
+    uint64_t memory = node->memory_bytes_max;
     limits_fit(node, &unsaid);
+    node->memory_bytes_max = memory;
     buffer_deinit(&unsaid);
     apply(settings, "limits.", &LIMITS_TABLE, limits, node);
 }
@@ -195,6 +198,7 @@ static void apply_all(struct settings *settings, struct server_config *config,
     apply_limits(settings, &file->limits, share, node);
     if (file->limits.memory == NULL)
         limits_fit(node, &config->warnings);
+    limits_fit_values(node, &config->warnings);
     tiny_settings_warn(node, &config->warnings);
     apply_members(config, overrides->discover != NULL);
     advertise_apply(config);

@@ -13,6 +13,7 @@
 #include "server/log/notes.h"
 
 #include "engine/base/text.h"
+#include "engine/node/client/session/reserve.h"
 
 #include <errno.h>
 #include <string.h>
@@ -79,8 +80,9 @@ static bool must_wait(const struct host *host, enum link_role role) {
 /* The queue uses only descriptors that are reserved for clients. */
 static bool may_accept(const struct host *host, enum link_role role) {
     uint32_t queued = host->queued.sockets.count;
+    uint64_t descriptors = (uint64_t)host->clients_max + reserve_size(host->clients_max);
     return !must_wait(host, role) || (role == LINK_CLIENT && queued < ACCEPT_QUEUE_MAX &&
-                                      queued + host->client_count < host->clients_max);
+                                      queued + host->client_count < descriptors);
 }
 
 static void resume_listeners(struct host *host) {

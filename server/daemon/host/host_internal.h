@@ -109,7 +109,8 @@ struct host {
     uint32_t handshakes_waiting_max;
     struct accept_queue queued; /* client sockets that wait for their handshake */
     uv_idle_t admission;        /* runs when a queued socket can be admitted */
-    uint32_t clients_max;       /* number of clients for which a descriptor is reserved */
+    uint32_t clients_max;       /* as the node has it */
+    uint32_t loop_descriptors;  /* of the I/O threads and the monitor */
     uv_idle_t at_once;          /* runs while the node's deadline has passed */
     uv_poll_t alarm;            /* for a later deadline */
     int alarm_descriptor;

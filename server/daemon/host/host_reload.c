@@ -1,5 +1,6 @@
 /* SIGHUP: reads the file and all that it names again. Everything is checked before anything is
  * applied, and applying cannot fail, so the node has either the old settings or the new ones. */
+#include "server/daemon/config/client_limit.h"
 #include "server/daemon/config/compared_settings.h"
 #include "server/daemon/config/config_changes.h"
 #include "server/daemon/config/config_check.h"
@@ -57,13 +58,25 @@ static bool load_for_now(const struct host_source *source, struct server_config 
     return server_config_load(config, source->path, &overrides, problem);
 }
 
-static void apply(struct host *host, const struct server_config *config) {
+static bool choose_client_limit(const struct host *host, const struct server_config *config,
+                                struct descriptor_shares *shares, struct buffer *problem) {
+    const struct client_demand demand = {.wanted = config->node.clients_max,
+                                         .connected =
+                                             host->client_count + host->queued.sockets.count,
+                                         .loop_descriptors = host->loop_descriptors};
+    return client_limit_choose(&host->source.started->node, demand, shares, problem);
+}
+
+static void apply(struct host *host, const struct server_config *config,
+                  struct descriptor_shares shares) {
     notes_set_style(&config->log);
     notes_set_level(config->node.note_level);
     struct buffer compared = {0};
     compared_settings_append(&compared, host->source.started, config);
     struct node_config node = config->node;
     node.compared = buffer_bytes(&compared);
+    node.clients_max = host->clients_max = shares.clients;
+    store_directory_limit(&host->directory, shares.files);
     host_step(host, &(struct event){.kind = EVENT_RELOAD, .config = &node});
     buffer_deinit(&compared);
     host_tls_configure(host, &config->tls);
@@ -73,14 +86,16 @@ static void apply(struct host *host, const struct server_config *config) {
 void host_reload(struct host *host) {
     struct buffer problem = {0}, keys = {0};
     struct server_config config;
-    host->report.reload_failed = !can_read_again(host->source.path, &problem) ||
-                                 !check_for_restart(&host->source, &keys, &problem) ||
-                                 !load_for_now(&host->source, &config, &problem);
+    struct descriptor_shares shares;
+    bool is_loaded = can_read_again(host->source.path, &problem) &&
+                     check_for_restart(&host->source, &keys, &problem) &&
+                     load_for_now(&host->source, &config, &problem);
+    host->report.reload_failed =
+        !is_loaded || !choose_client_limit(host, &config, &shares, &problem);
     if (host->report.reload_failed) {
         log_line(NOTE_ERROR, "cannot reload, and keeps the old settings: ", buffer_bytes(&problem));
     } else {
-        apply(host, &config);
-        server_config_deinit(&config);
+        apply(host, &config, shares);
         if (keys.size > 0)
             log_line(NOTE_WARNING,
                      "these settings have changed, and need a restart: ", buffer_bytes(&keys));
@@ -90,6 +105,8 @@ void host_reload(struct host *host) {
                      "`dunlin serve --check` prints",
                      (struct bytes){0});
     }
+    if (is_loaded)
+        server_config_deinit(&config);
     service_manager_reloaded(host->report.reload_failed, buffer_bytes(&problem));
     buffer_deinit(&problem);
     buffer_deinit(&keys);

@@ -1,5 +1,7 @@
 #include "server/daemon/system/descriptors.h"
 
+#include "engine/base/min_max.h"
+#include "engine/node/client/session/reserve.h"
 #include "engine/node/peers/unknown_peers.h"
 
 #include <sys/resource.h>
@@ -11,7 +13,7 @@ enum {
     FILES_MIN = 8,
     FILES_SURE = 512,
     FILES_MAX = 1 << 16, /* the tables of a few terabytes */
-    CLIENTS_MIN = 4,
+    CLIENTS_MIN = 4 + RESERVE_MIN,
 };
 
 uint64_t descriptors_raise(void) {
@@ -29,14 +31,14 @@ bool descriptors_share(uint64_t limit, uint32_t members, uint32_t clients_wanted
         return false;
     uint64_t left = limit - taken;
     /* Beyond a few hundred, files get only what the clients leave. */
-    uint64_t spare =
-        left > clients_wanted + (uint64_t)FILES_SURE ? left - clients_wanted : FILES_SURE;
+    uint64_t wanted = (uint64_t)clients_wanted + reserve_size(clients_wanted);
+    uint64_t spare = left > wanted + FILES_SURE ? left - wanted : FILES_SURE;
     uint64_t files = left / 4 < spare ? left / 4 : spare;
     if (files > FILES_MAX)
         files = FILES_MAX;
     if (files < FILES_MIN)
         files = FILES_MIN;
-    uint64_t clients = left - files;
+    uint64_t clients = left - files - reserve_size(min_u64(left - files, clients_wanted));
     *shares = (struct descriptor_shares){
         .files = (uint32_t)files, .clients = clients > UINT32_MAX ? UINT32_MAX : (uint32_t)clients};
     return true;

@@ -5,6 +5,7 @@
  *     3 a member    links, and one of those connections
  *     files         logs and tables: a quarter of what is left; above 512, only what clients
  *                   do not want
+ *     reserve       for operators, beyond the limit on clients (reserve.h)
  *     clients       all the rest
  *
  * The node refuses clients beyond their share with an error, so a flood of them takes no file from

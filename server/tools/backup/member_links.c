@@ -38,7 +38,9 @@ static bool dial(struct member_link *link) {
         return false;
     }
     (void)redisSetTimeout(link->node.connection, (struct timeval){.tv_sec = MEMBER_ANSWER_SECONDS});
-    return true;
+    bool is_full =
+        info_number(link->info, "connected_clients") > info_number(link->info, "maxclients");
+    return !is_full || client_claim_reserve(&link->node);
 }
 
 bool member_links_connect(const struct member_links *links, struct member_link *link) {

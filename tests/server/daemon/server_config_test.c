@@ -206,6 +206,21 @@ static void limits_beyond_the_default_memory_are_adapted_with_a_warning(void **s
     server_config_deinit(&config);
 }
 
+static void buffers_that_are_left_out_follow_the_largest_value(void **state) {
+    (void)state;
+    struct server_config config;
+    const struct server_overrides small = {.sizes = {.memory = 128 << 20}};
+    struct buffer problem = load_with("limits: {value: 16MiB}\n", &small, &config);
+    assert_string_equal((const char *)problem.data, "");
+    buffer_deinit(&problem);
+    assert_int_equal(config.node.client_output_bytes_max, 64 << 20);
+    assert_int_equal(config.node.peer_output_bytes_max, 64 << 20);
+    buffer_put_u8(&config.warnings, 0);
+    assert_non_null(strstr((const char *)config.warnings.data, "limits.memory: raised to 256MiB"));
+    assert_null(strstr((const char *)config.warnings.data, "peer_output"));
+    server_config_deinit(&config);
+}
+
 static void a_file_is_read_as_people_type_it(void **state) {
     (void)state;
     struct server_config config;
@@ -365,6 +380,7 @@ int main(void) {
         cmocka_unit_test(only_limits_that_are_left_out_are_made_to_fit_a_small_memory),
         cmocka_unit_test(a_switch_may_be_written_in_any_case),
         cmocka_unit_test(limits_beyond_the_default_memory_are_adapted_with_a_warning),
+        cmocka_unit_test(buffers_that_are_left_out_follow_the_largest_value),
         cmocka_unit_test(a_file_is_read_as_people_type_it),
         cmocka_unit_test(a_password_is_never_lost_by_accident),
         cmocka_unit_test(what_is_wrong_is_named_with_its_line),

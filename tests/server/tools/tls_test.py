@@ -206,9 +206,9 @@ class Files(Tls):
         self.configure("n1", None)
         self.reload("n1")
         self.assertEqual(self.logged("n1", "need a restart"), 0)
-        self.configure("n1", None, "limits: {clients: 77}\nstore: {sync: always}\n"
+        self.configure("n1", None, "limits: {slowlog: 77}\nstore: {sync: always}\n"
                                    "keyspaces: [{n: 1}]\nadvertise: 'localhost:1'\n")
-        self.reload("n1", until="need a restart: advertise, members, keyspaces, limits.clients, "
+        self.reload("n1", until="need a restart: advertise, members, keyspaces, limits.slowlog, "
                                 "store.sync\n")
         self.write("n1.yaml", "node: n2\n")
         self.reload("n1", until="the file is that of another node, n2")
@@ -351,9 +351,13 @@ class Clients(Tls):
     def test_a_surplus_client_is_told_so_over_tls(self) -> None:
         self.found(1, "limits: {clients: 1}\ntiming: {request_timeout: 60s}\n")
         self.start({})
-        self.client("n1", self.context())
+        wait_until(lambda: self.client("n1", self.context()).ask("PING"), "it has the one place")
         with self.assertRaisesRegex(ReplyError, "max number of clients"):
-            self.client("n1", self.context(), False).receive()
+            self.client("n1", self.context()).ask("PING")
+        operator = self.client("n1", self.context())
+        self.assertEqual(operator.ask("CLIENT", "LIST").count(b" cmd=client "), 1)
+        with self.assertRaises((OSError, ReplyError)):
+            self.client("n1", None).ask("CLIENT", "LIST")
 
 
 class Peers(Tls):

@@ -40,6 +40,10 @@ static uint32_t rights_needed(const struct call *call) {
     return subcommand_is_in(call, class->for_all) ? 0 : class->rights;
 }
 
+bool command_needs_admin(const struct call *call) {
+    return (call->command->class.rights & RIGHT_ADMIN) != 0 && rights_needed(call) != 0;
+}
+
 static bool has_keys(const struct user_config *user, const struct call *call) {
     const struct command *command = call->command;
     if (user_has_every_key(user))
@@ -111,7 +115,7 @@ static void append_word(struct buffer *text, struct bytes word) {
 }
 
 void command_log_administration(struct session *session, const struct call *call) {
-    if ((call->command->class.rights & RIGHT_ADMIN) == 0 || rights_needed(call) == 0)
+    if (!command_needs_admin(call))
         return;
     uint32_t shown = command_public_words(call);
     shown = shown < LOGGED_WORDS_MAX ? shown : LOGGED_WORDS_MAX;

@@ -69,7 +69,7 @@ static const char *authenticate(struct session *session, struct bytes name, stru
     session->user = user;
     session->refused.user = false;
     node_client_is_known(session->node, session->link, true);
-    return NULL;
+    return command_place_login(session);
 }
 
 void command_auth(struct session *session, const struct call *call, struct buffer *out) {
@@ -172,6 +172,7 @@ void command_hello(struct session *session, const struct call *call, struct buff
 void command_reset(struct session *session, const struct call *call, struct buffer *out) {
     session->protocol = RESP_2;
     session->user = users_anonymous(node_users(session->node));
+    session->is_established = session->is_operator = false;
     node_client_is_known(session->node, session->link, session->user != NULL);
     /* Replies come again, this one included. */
     if (session->replies_off)

@@ -161,8 +161,17 @@ struct found_script command_find_script(struct session *session, const struct ca
 /* False, with the whole reply in `problem`, when the session's user may not run the call. */
 bool command_is_permitted(const struct session *session, const struct call *call,
                           struct buffer *problem);
+bool command_needs_admin(const struct call *call);
 /* Does nothing unless the call needs the right `admin`. */
 void command_log_administration(struct session *session, const struct call *call);
+
+/* --- command_reserve.c: clients beyond limits.clients ----------------------------------------- */
+
+/* Of a client that is logged in. False, with the whole reply in `problem`, when it is one too many:
+ * then the session closes. call->command may be null. */
+bool command_has_place(struct session *session, const struct call *call, struct buffer *problem);
+/* The same just after a login. Null, or the error. */
+const char *command_place_login(struct session *session);
 
 /* --- command_reply.c: replies that several commands share ------------------------------------- */
 

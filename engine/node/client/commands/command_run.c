@@ -61,12 +61,21 @@ static bool is_redirected(struct session *session, const struct call *call, stru
     return slots_redirect(session, key, (command->flags & COMMAND_WRITES) != 0, out);
 }
 
+static bool may_speak(struct session *session, const struct call *call, struct buffer *problem) {
+    if (session->user != NULL)
+        return command_has_place(session, call, problem);
+    if (call->command != NULL && (call->command->flags & COMMAND_BEFORE_AUTH) != 0)
+        return true;
+    command_put_refusal(problem, session, RESP_NOT_ALLOWED_YET);
+    return false;
+}
+
 bool command_may_run(struct session *session, struct call *call, struct buffer *keys,
                      struct buffer *problem) {
     const struct command *command = call->command;
-    if (session->user == NULL && (command == NULL || (command->flags & COMMAND_BEFORE_AUTH) == 0))
-        command_put_refusal(problem, session, RESP_NOT_ALLOWED_YET);
-    else if (command == NULL || !command_is_offered(command))
+    if (!session->is_established && !may_speak(session, call, problem))
+        return false;
+    if (command == NULL || !command_is_offered(command))
         command_put_not_offered(session, call, problem);
     else if (!command_arity_allows(command->arity, call->count))
         command_put_arity_error(problem, call);

@@ -73,6 +73,9 @@
     X("maxclients", "dunlin_connected_clients_limit", CONFIG(clients_max), "Their limit.")         \
     X("rejected_connections", "dunlin_rejected_connections_total", NODE(clients_refused),          \
       "Connections refused at that limit.")                                                        \
+    X("", "dunlin_reserved_clients", NODE(reserve_used),                                           \
+      "Connections beyond that limit, in the [reserve](resources.md#the-operators-reserve).")      \
+    X("", "dunlin_reserved_clients_limit", NODE(reserve_size), "The size of that reserve.")        \
     X("pubsub_clients", "dunlin_sentinel_subscribers", BY(subscribers),                            \
       "Connections that listen to [Sentinel events](../failover.md).")                             \
     X("sentinel_switches", "dunlin_sentinel_switches_total", NODE(sentinel_switches),              \

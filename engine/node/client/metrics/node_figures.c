@@ -1,6 +1,7 @@
 /* What a node shows of itself to those who look without touching: INFO, the host, oracles. */
 #include "engine/data/merkle.h"
 #include "engine/node/admin/admin.h"
+#include "engine/node/client/session/crowd.h"
 #include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
@@ -68,6 +69,8 @@ void node_figures(const struct node *node, struct node_figures *figures) {
     figures->requests_under_way = node->coordinator->requests.under_way;
     figures->operation_bytes = budget_operations(&node->budget);
     figures->clients = node->peers->links.client_count;
+    figures->reserve_used = node->clients->reserve.links.count;
+    figures->reserve_size = reserve_size(node->config.clients_max);
     figures->incarnation = node->identity.incarnation;
     figures->cluster_id = node->cluster_id_durable.value;
     figures->actor = node->identity.actor;

@@ -5,6 +5,7 @@
 #include "engine/node/client/session/admission_queue.h"
 #include "engine/node/client/session/command_stats.h"
 #include "engine/node/client/session/logins.h"
+#include "engine/node/client/session/reserve.h"
 #include "engine/node/client/session/script_cache.h"
 #include "engine/node/client/session/strangers.h"
 #include "engine/node/client/session/users.h"
@@ -34,6 +35,7 @@ struct clients {
     struct script_cache scripts;
     const struct host_report *report; /* of the step that is under way */
     struct strangers strangers;
+    struct reserve reserve;
     struct admission_queue admission;
     struct slice_line slices;
     struct master_share master_share;
@@ -44,8 +46,6 @@ struct clients {
     bool may_have_stuck;       /* a session has `may_be_stuck` */
     /* Until then, the node does not log again that a client speaks HTTP. */
     struct instant web_page_quiet_until;
-    /* Until then, the node does not log again that clients are refused. */
-    struct instant refusal_quiet_until;
 };
 
 struct master_share *node_master_share(struct node *node);

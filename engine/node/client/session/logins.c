@@ -160,6 +160,7 @@ void node_log_lack(struct node *node, const struct lack *lack) {
 static void change_user(struct session *session, const struct users *users) {
     const struct user_config *before = session->user;
     session->user = users_anonymous(users);
+    session->is_established = false;
     if (before == NULL)
         return;
     const struct user_config *same = users_find(users, before->name);

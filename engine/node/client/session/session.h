@@ -141,6 +141,8 @@ struct session {
     enum close_reason close_reason;
     enum resp_version protocol;
     const struct user_config *user; /* null: not logged in */
+    bool is_established;            /* known to be logged in, and within limits.clients */
+    bool is_operator;               /* has run an admin command beyond that limit */
     uint8_t database;
     bool was_delayed;
     bool is_running;                 /* commands are being read or completed: do not begin again */

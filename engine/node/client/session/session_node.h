@@ -46,6 +46,11 @@ MUST_USE enum turn node_ask_turn(struct node *node, struct admission_place *plac
 void node_give_up_turn(struct node *node, struct admission_place *place);
 /* The client has given the password, or has taken it back by RESET. */
 void node_client_is_known(struct node *node, struct link_id link, bool is_known);
+/* These three are about the reserve (reserve.h). A client in it takes a place within the limit, if
+ * there is one. */
+bool node_client_is_within_limit(struct node *node, struct link_id link);
+void node_make_room_for_operator(struct node *node);
+void node_count_refused_client(struct node *node);
 const struct users *node_users(const struct node *node);
 /* True when a login on this link has to wait: session_resume() follows (logins.h). */
 bool node_delays_login(struct node *node, struct link_id link);

@@ -30,20 +30,23 @@ static void arm(struct node *node) {
     deadlines_set(&node->deadlines, &strangers->timer, due);
 }
 
-static void end_oldest(struct node *node, enum close_reason reason) {
-    struct node_link *link = node->clients->strangers.oldest;
+static void end(struct node *node, struct node_link *link, enum close_reason reason) {
     strangers_remove(node, link);
     link_close(node, link, reason);
 }
 
-bool strangers_make_room(struct node *node) {
-    bool is_full = node->peers->links.client_count > node->config.clients_max;
-    if (!is_full && node->clients->strangers.count < most(node))
-        return true;
-    if (node->clients->strangers.count == 0)
-        return false;
-    end_oldest(node, CLOSE_CLIENT_LIMIT);
-    return true;
+void strangers_make_room(struct node *node) {
+    if (node->clients->strangers.count >= most(node))
+        end(node, node->clients->strangers.oldest, CLOSE_CLIENT_LIMIT);
+}
+
+bool strangers_give_up_place(struct node *node) {
+    struct node_link *link = node->clients->strangers.oldest;
+    while (link != NULL && link->is_in_reserve)
+        link = link->stranger_behind;
+    if (link != NULL)
+        end(node, link, CLOSE_CLIENT_LIMIT);
+    return link != NULL;
 }
 
 void strangers_add(struct node *node, struct node_link *link) {
@@ -95,5 +98,5 @@ void strangers_on_timer(struct node *node) {
     while (node->clients->strangers.oldest != NULL &&
            instant_reached(
                node->now, instant_after(node->clients->strangers.oldest->stranger_since, patience)))
-        end_oldest(node, CLOSE_NO_LOGIN);
+        end(node, node->clients->strangers.oldest, CLOSE_NO_LOGIN);
 }

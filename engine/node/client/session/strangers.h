@@ -7,8 +7,8 @@
  *
  * Any program that reaches the port can open connections. So strangers have only a share of them,
  * and the oldest is closed first: a client that knows the password gives it at once, and is never
- * in this list for long. When all places belong to known clients, a newcomer is refused. What one
- * stranger may send and be owed is bounded in session.h. Without a password every client is known.
+ * in this list for long. What one stranger may send and be owed is bounded in session.h. Without a
+ * password every client is known.
  */
 #ifndef DUNLIN_NODE_STRANGERS_H
 #define DUNLIN_NODE_STRANGERS_H
@@ -35,9 +35,10 @@ struct strangers {
 };
 
 void strangers_init(struct node *node);
-/* Ends the oldest stranger when this new client would be one too many. False when it has to be
- * refused. */
-MUST_USE bool strangers_make_room(struct node *node);
+/* Ends the oldest stranger when a new one would be one too many. */
+void strangers_make_room(struct node *node);
+/* Ends the oldest stranger within limits.clients. False when there is none. */
+MUST_USE bool strangers_give_up_place(struct node *node);
 void strangers_add(struct node *node, struct node_link *link);
 /* It has given the password, or is gone. Nothing happens when it is no stranger. */
 void strangers_remove(struct node *node, struct node_link *link);

@@ -112,7 +112,8 @@ static void *ask_on(void *context) {
     struct client_options options = *probe->options;
     options.address = asker->address;
     struct client client = {0};
-    bool good = client_open(&client, &options) || client_complain(&client);
+    bool good = (client_open(&client, &options) && client_claim_reserve(&client)) ||
+                client_complain(&client);
     double end = now_in_microseconds() + probe->seconds * 1e6;
     double gap = 1e6 * CONNECTIONS * probe->asked_count / probe->rate;
     uint32_t turn = asker->random[2];

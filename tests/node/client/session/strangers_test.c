@@ -87,11 +87,24 @@ static void strangers_push_out_strangers_only(void **state) {
         known[i] = open_known(cluster);
     }
     /* All places belong to known clients now. */
-    struct link_id late = small_cluster_open(cluster, 0, LINK_CLIENT);
-    small_cluster_run(cluster, duration_of_milliseconds(1));
+    struct link_id late = open_known(cluster);
+    say(cluster, late, "PING\r\n");
     assert_false(small_cluster_is_open(cluster, 0, late));
     for (uint32_t i = 0; i < CLIENTS; i++)
         assert_true(small_cluster_is_open(cluster, 0, known[i]));
+    small_cluster_destroy(cluster);
+}
+
+static void a_known_client_takes_the_last_place_from_a_stranger(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create();
+    for (uint32_t i = 1; i < CLIENTS; i++)
+        (void)open_known(cluster);
+    struct link_id stranger = small_cluster_open(cluster, 0, LINK_CLIENT);
+    struct link_id late = open_known(cluster);
+    say(cluster, late, "PING\r\n");
+    assert_true(small_cluster_is_open(cluster, 0, late));
+    assert_false(small_cluster_is_open(cluster, 0, stranger));
     small_cluster_destroy(cluster);
 }
 
@@ -118,6 +131,7 @@ int main(void) {
         cmocka_unit_test(a_stranger_has_some_seconds),
         cmocka_unit_test(each_stranger_has_its_own_seconds),
         cmocka_unit_test(strangers_push_out_strangers_only),
+        cmocka_unit_test(a_known_client_takes_the_last_place_from_a_stranger),
         cmocka_unit_test(a_greedy_stranger_is_ended),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -245,6 +245,19 @@ void node_tell_of_long_pipeline(struct node *node, struct bytes remote, const ch
     (void)node, (void)remote, (void)setting;
 }
 
+bool node_client_is_within_limit(struct node *node, struct link_id link) {
+    (void)node, (void)link;
+    return true;
+}
+
+void node_make_room_for_operator(struct node *node) {
+    (void)node;
+}
+
+void node_count_refused_client(struct node *node) {
+    (void)node;
+}
+
 void node_client_is_known(struct node *node, struct link_id link, bool is_known) {
     (void)node;
     (void)link;
