@@ -329,6 +329,7 @@ add_python_test(server/databases_test server/tools/databases_test.py ${dunlin})
 add_python_test(server/lost_keys_test server/tools/lost_keys_test.py ${dunlin})
 add_python_test(server/wrong_clock_test server/tools/wrong_clock_test.py ${dunlin})
 add_python_test(server/losses_test server/tools/losses_test.py ${dunlin})
+add_python_test(server/old_disks_test server/tools/old_disks_test.py ${dunlin})
 add_library(failing_files MODULE server/preload/failing_files.c)
 target_compile_definitions(failing_files PRIVATE _GNU_SOURCE)
 add_python_test(server/disk_faults_test server/tools/disk_faults_test.py ${dunlin}
