@@ -685,6 +685,11 @@ class MissingData(BackupTest):
         self.assertEqual(new.contents(), self.expected)
         self.restore(new, "--overwrite", *"--without n1 --without n2 --without n3".split(), code=3)
 
+    def accept_loss(self, cluster):
+        """Nobody else has the writes that came after the backup."""
+        wait_until(lambda: cluster.info("n2")["partitions_with_losses"] != "0", "n2 reports")
+        self.dunlin("cluster", "accept-loss", "--yes", "--address", cluster.address)
+
     def test_keys_with_one_replica_come_back_after_they_have_moved(self):
         cluster = self.filled(2, "keyspaces: [{name: default, n: 1}]\n")
         pairs = [b"pair%d" % i for i in range(30)]
@@ -694,11 +699,12 @@ class MissingData(BackupTest):
         address = ("--address", cluster.address)
         self.assertNotIn("warning", self.restore_node(cluster, "n2", *address))
         cluster.launch("n2")
-        cluster.wait()
+        self.accept_loss(cluster)
         self.dunlin("cluster", "weight", "n2", "7", "--now", "--wait", *address)
         self.assertRegex(self.restore_node(cluster, "n2"), "(?s)warning: if.*--moved-to n2")
         self.assertIn("--moved-to n2", self.restore_node(cluster, "n2", *address, code=3))
         cluster.launch("n2")
+        self.accept_loss(cluster)
         self.dunlin("cluster", "health", "--wait", "100s", *address)
         absent = self.expected.keys() - cluster.contents().keys()
         for key in (min(absent), max(absent)):  # one with siblings, and one without

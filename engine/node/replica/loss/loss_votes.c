@@ -185,6 +185,8 @@ bool loss_may_be_outdated(const struct node *node, uint16_t partition,
     struct placement place = placement_in(node, keyspace, partition);
     for (uint32_t i = 0; i < place.n; i++) {
         uint32_t member = place.list[i];
+        if (rollback_awaits_voter(node, member))
+            return true;
         bool counts = is_self(node, member) || member_parting(node, member) == MEMBER_IS_LOST;
         if ((place.was >> i & 1) == 0 || !(counts || node->peers->members[member]->has_told_floor))
             continue;

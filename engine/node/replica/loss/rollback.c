@@ -156,16 +156,19 @@ void rollback_tell_all(const struct node *node, uint32_t member, bool is_new_lin
 /* A silent replica counts as down once the node has waited for it, and takes clients. */
 bool rollback_awaits_replica(const struct node *node, uint16_t partition) {
     const struct replica_set *set = trust_replicas(&node->replica->trust, partition);
-    if (!node->replica->rollback.is_possible)
+    if (!node->replica->rollback.is_possible || node->takes_clients)
         return false;
     for (uint32_t place = 0; replica_set_next_other(set, &place); place++) {
-        uint32_t member = set->members[place];
-        const struct peer *peer = node->peers->members[member];
-        bool is_up = node->takes_clients ? peer->phase == PEER_READY &&
-                                               membership_is_usable(node->membership, member)
-                                         : peer->phase != PEER_AWAY || peer->accepted != NULL;
-        if (is_up && !peer->has_told_floor)
+        const struct peer *peer = node->peers->members[set->members[place]];
+        if (!peer->has_told_floor && (peer->phase != PEER_AWAY || peer->accepted != NULL))
             return true;
     }
     return false;
+}
+
+bool rollback_awaits_voter(const struct node *node, uint32_t member) {
+    const struct peer *peer = node->peers->members[member];
+    return node->replica->rollback.is_possible && !peer->has_told_floor &&
+           (peer->phase == PEER_READY || peer->accepted != NULL) &&
+           membership_is_usable(node->membership, member);
 }
