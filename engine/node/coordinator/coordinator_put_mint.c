@@ -59,6 +59,7 @@ static void mint_here(struct node *node, struct request *request, struct bytes v
         .waiter = request->number,
         .at = request->put.at,
         .cutoff = request->put.cutoff,
+        .deleted = request->put.deleted,
         .object = &request->object,
         .context_after = &request->context,
     };

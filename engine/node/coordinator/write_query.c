@@ -1,7 +1,7 @@
 /* The first round trip of a strict write or a DEL: it asks a quorum for the key's greatest
  * timestamp, and takes a later one before any copy exists. Strict reads write back what they
  * return, so together they make each key a linearizable register for any number of writers.
-*
+ *
  * The answer goes to the node that holds the client's session, and not to the owner that mints. So
  * all copies of a forwarded write have one timestamp. A node that reaches no quorum itself lets an
  * owner ask for it.
@@ -77,12 +77,14 @@ bool write_query_judge(struct node *node, struct request *request) {
 }
 
 bool write_query_take(struct node *node, struct request *request, uint32_t member,
-                      enum peer_status status, struct timestamp latest) {
+                      enum peer_status status, struct timestamp latest, uint64_t deleted) {
     struct round_slot *slot = quorum_round_asked_slot(&request->round, member);
     if (slot == NULL)
         return false;
-    if (status == PEER_OK)
+    if (status == PEER_OK) {
         request->put.latest = timestamp_later(request->put.latest, latest);
+        request->put.deleted = timestamp_later(request->put.deleted, (struct timestamp){deleted});
+    }
     if (status != PEER_OTHER_MAP)
         quorum_round_take(&request->round, slot, status == PEER_OK);
     else if (request_gives_map(node, member, &slot->refusals))
@@ -99,7 +101,7 @@ static bool ask_self(struct node *node, struct request *request) {
                                 .origin = {.kind = ORIGIN_REQUEST, .number = request->number}};
     struct replica_answer answer = replica_read(node, &read);
     return answer.origin.kind == ORIGIN_REQUEST &&
-           write_query_take(node, request, node->self, answer.status, answer.known) &&
+           write_query_take(node, request, node->self, answer.status, answer.known, answer.held) &&
            (is_sloppy(request) ? delete_has_heard_enough(node, request)
                                : quorum_round_query_is_met(&request->round));
 }
