@@ -26,11 +26,7 @@ bool closing_holds_back(struct node *node, const struct placement *place, uint64
     if (closing_stage(node, place) != CHANGEOVER_CLOSING)
         return false;
     MARK(node, READ_AWAITS_CLOSING);
-    /* Reads that are refused for lack of a job all come with the same number. */
-    struct closing *closing = &node->replica->closing;
-    uint32_t count = closing->waiters.count;
-    if (count == 0 || closing->waiters.items[count - 1] != waiter)
-        *LIST_ADD(&closing->waiters) = waiter;
+    replica_hold(node, waiter);
     return true;
 }
 
@@ -42,12 +38,5 @@ void closing_await_round(struct node *node) {
 void closing_end_round(struct node *node) {
     CHECK(node->replica->closing.last_rounds > 0);
     if (--node->replica->closing.last_rounds == 0)
-        closing_review(node);
-}
-
-void closing_review(struct node *node) {
-    struct closing *closing = &node->replica->closing;
-    for (uint32_t i = 0; i < closing->waiters.count; i++)
-        replica_await_log(node, closing->waiters.items[i]);
-    closing->waiters.count = 0;
+        replica_release_held(node);
 }

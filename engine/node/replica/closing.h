@@ -1,7 +1,7 @@
 /* closing: holds reads back until this replica has closed the old protocol (core/changeover.h).
  *
  *     if (closing_holds_back(node, &place, waiter)) ...     // the waiter is woken later
- *     closing_review(node);                                 // when a map has become durable
+ *     replica_release_held(node);                           // when a map has become durable
  */
 #ifndef DUNLIN_NODE_CLOSING_H
 #define DUNLIN_NODE_CLOSING_H
@@ -13,7 +13,6 @@ struct node;
 struct placement;
 
 struct closing {
-    LIST_OF(uint64_t) waiters;
     uint32_t last_rounds;
 };
 
@@ -24,6 +23,5 @@ MUST_USE bool closing_holds_back(struct node *node, const struct placement *plac
 /* A round has outlasted its keyspace's consensus. Its end must be told too. */
 void closing_await_round(struct node *node);
 void closing_end_round(struct node *node);
-void closing_review(struct node *node);
 
 #endif

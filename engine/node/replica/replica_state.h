@@ -49,6 +49,7 @@ struct replica {
     size_t released, to_release;         /* of `written`: see replica_stop_awaiting_log() */
     struct number_queue busy[ROOMS];     /* who waits for room in the store, in order */
     LIST_OF(struct number_queue) unsent; /* by member: its reads that wait for its link */
+    LIST_OF(uint64_t) held;              /* waiters: replica_hold() */
     uint64_t last_sequence;
     /* sequence of the last write that this node minted, by the leaf of its key */
     uint64_t minted[MERKLE_LEAVES];

@@ -345,3 +345,16 @@ void replica_answer_soon(struct node *node) {
 size_t replica_count_for_room(const struct node *node, enum room room) {
     return node->replica->busy[room].count;
 }
+
+/* Reads that are refused for lack of a job all come with the same number. */
+void replica_hold(struct node *node, uint64_t waiter) {
+    struct replica *replica = node->replica;
+    if (replica->held.count == 0 || replica->held.items[replica->held.count - 1] != waiter)
+        *LIST_ADD(&replica->held) = waiter;
+}
+
+void replica_release_held(struct node *node) {
+    for (uint32_t i = 0; i < node->replica->held.count; i++)
+        replica_await_log(node, node->replica->held.items[i]);
+    node->replica->held.count = 0;
+}
