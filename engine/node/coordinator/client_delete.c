@@ -2,8 +2,9 @@
  *
  *     1. It asks for the key's timestamp first, and so is written once. A repeat could remove the
  *        lock of the next holder.
- *     2. The key's owner mints it, so only one of two DELs finds the value. It counts no value that the query has found deleted. If a value has come
- *        that is newer than the DEL, the owner writes nothing, and the DEL gets a later timestamp.
+ *     2. The key's owner mints it, so only one of two DELs finds the value. It counts no value that
+ *        the query has found deleted. If a value has come that is newer than the DEL, the owner
+ *        writes nothing, and the DEL gets a later timestamp.
  *     3. A replica may have promised a later ballot, whose SET XX or HSET has read the value, and
  *        would bring it back. Then the DEL ends with a ballot of its own, which deletes the key
  *        unless its value was born after the DEL (revision.h).

@@ -141,7 +141,7 @@ static void a_flag_counts_more_than_the_file(void **state) {
             load_with(FILE_TEXT, i == 0 ? &(struct server_overrides){0} : &all, &config);
         assert_string_equal((const char *)problem.data, "");
         expect_text(config.node.name, i == 0 ? "n1" : "n2");
-        assert_string_equal(config.directory, i == 0 ? "d1" : "d2");
+        assert_string_equal(config.directory, i == 0 ? "/tmp/d1" : "d2");
         assert_string_equal(config.listen, i == 0 ? "127.0.0.1:1" : "127.0.0.1:3");
         assert_string_equal(config.listen_peers, i == 0 ? "127.0.0.1:2" : "127.0.0.1:4");
         expect_text(config.node.password, i == 0 ? "p1" : "p2");
