@@ -68,10 +68,20 @@ static bool may_lose_to_earlier(const struct sequence *sequence, const struct wr
     return false;
 }
 
+/* Unlike a ballot, a DEL is synced only as `dw` asks, so a loss of power may take it back. */
+static bool may_be_lost_unsynced(const struct sequence *sequence,
+                                 const struct write_record *write) {
+    const struct history *history = sequence->history;
+    uint32_t id = id_of(sequence, write), n = promises_least_keyspace(history, write->key).n;
+    return write->durable_copies < most_of(n) &&
+           truth_may_miss(history, id, n - most_of(n), WHOLE_RUN);
+}
+
 /* The removal of an element takes a ballot. */
 static bool is_binding_delete(const struct sequence *sequence, const struct write_record *write) {
     return write->action == ACTION_REMOVE && write->begun >= sequence->span.from &&
            write->completed < sequence->span.until && !write->is_of_flush &&
+           !may_be_lost_unsynced(sequence, write) &&
            (write->was_undisturbed ||
             (is_collection(sequence) && sequence->history->scenario->spelling != SPELLING_SETS) ||
             (has_reached_most_replicas(sequence->history, write) &&
