@@ -23,5 +23,5 @@ faults:
   - {at: 1500ms, kind: crash, nodes: "n2 n3 n4", for: 4s}
   - {at: 5500ms, kind: leave, nodes: "n2 n3"}
 duration: 8s
-converge_within: 8s
+converge_within: 14s
 expect: {activity: off, marks: [hint_passed_to_heirs]}

@@ -19,8 +19,8 @@
 #include "server/daemon/system/spare_memory.h"
 #include "server/daemon/wire/io_threads.h"
 #include "server/files/empty_directory.h"
-#include "server/files/mark_file.h"
 #include "server/memory/host_memory.h"
+#include "server/offline/mark_file.h"
 #include "server/subcommand.h"
 
 #include "engine/base/quantity.h"

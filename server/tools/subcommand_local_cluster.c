@@ -3,8 +3,8 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/text.h"
-#include "server/files/mark_file.h"
 #include "server/files/whole_file.h"
+#include "server/offline/mark_file.h"
 #include "server/options/options.h"
 #include "server/text/quoting.h"
 #include "server/tools/init_plan.h"

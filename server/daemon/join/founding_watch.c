@@ -1,8 +1,8 @@
 #include "server/daemon/join/founding_watch.h"
 
 #include "engine/base/text.h"
-#include "server/files/mark_file.h"
 #include "server/files/whole_file.h"
+#include "server/offline/mark_file.h"
 #include "server/text/quoting.h"
 
 #include <errno.h>

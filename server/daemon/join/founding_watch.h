@@ -1,4 +1,4 @@
-/* founding_watch: carries the founding mark (server/files/mark_file.h) to the engine.
+/* founding_watch: carries the founding mark (server/offline/mark_file.h) to the engine.
  *
  *     no mark --> the node waits, and the command is logged --`serve --found`--> marked
  *     marked --the node is confirmed, and that is durable--> the file is removed

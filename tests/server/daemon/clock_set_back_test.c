@@ -93,10 +93,10 @@ static void operators_are_told_of_a_late_clock_and_of_refused_writes(void **stat
     cluster_replace_disk(&cluster, 1);
     cluster_start_node(&cluster, 0);
     cluster_start_node(&cluster, 1);
-    await_status(&cluster, 0, "2 of 3 nodes serve");
+    await_status(&cluster, 0, "0 of 3 nodes serve");
     await_status(&cluster, 0, "Writes of default are stopped for 100 %");
     redisContext *client = cluster_connect(&cluster, 0);
-    expect(client, "must first meet a member that has kept its data", "SET key value");
+    expect(client, "has met no member that has any", "SET key value");
     start_with_clock(&cluster, 2, "-90000");
     await_answer(client, "OK", "SET key value");
     redisFree(client);

@@ -127,6 +127,12 @@ class Nodes(Cluster):
         return subprocess.run([self.program, "cluster", *words, "--address", address],
                               capture_output=True, check=False).returncode
 
+    def found_anew_if_asked(self):
+        """Without any manifest, nothing is left of the cluster."""
+        if all("--found" in self.log(name) for name in self.founders):
+            subprocess.run([self.program, "serve", "--found", "--dir", self.data("n1")],
+                           capture_output=True, check=True)
+
     def is_healthy(self):
         return all(map(self.serves, self.founders)) and self.tool("health") == 0
 
@@ -197,6 +203,7 @@ def judge(nodes, victims, fault):
         wait_until(is_whole, "all keys are right")
         return "right"
     nodes.find_missing()
+    nodes.found_anew_if_asked()
     wait_until(lambda: nodes.tool("accept-loss", "--yes") == 0 and nodes.is_healthy(),
                "the loss is accepted")
     if victims == "two":

@@ -1,4 +1,4 @@
-#include "server/files/mark_file.h"
+#include "server/offline/mark_file.h"
 
 #include "server/files/store_directory.h"
 #include "server/files/whole_file.h"
