@@ -7,7 +7,7 @@
 # - return order < 0 || (order == 0 && left->source < right->source);
 # + return order < 0 || (order == 0 && left->source > right->source);
 name: compaction_keeps_older
-seed_offset: 23
+seed_offset: 26
 duration: 3301ms
 converge_within: 90s
 cluster: {partitions: 64,

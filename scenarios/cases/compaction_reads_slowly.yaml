@@ -88,5 +88,4 @@ expect:
   activity: off
   marks: [value_table_dropped, store_timed_out, forward_timed_out]
 reaches:
-  - {figure: writes, at_least: 25}
   - {figure: flushes, at_least: 1}

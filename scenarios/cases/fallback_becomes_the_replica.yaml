@@ -4,6 +4,7 @@
 # - may_merge_copies(node, member) && !are_hints_transferred(node)
 # + false
 name: fallback_becomes_the_replica
+seed_offset: 1
 duration: 7126288213ns
 converge_within: 120s
 cluster:

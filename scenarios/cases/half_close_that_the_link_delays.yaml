@@ -4,7 +4,7 @@
 # - !half_closes || !request->writes
 # + true
 name: half_close_that_the_link_delays
-seed_offset: 974339
+seed_offset: 974353
 duration: 3s
 cluster:
   checks_strict: false

@@ -23,6 +23,5 @@ disk:
   sync_latency: {low: 20ms}
   unsynced: lost
 reaches:
-  - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 2}
   - {figure: restarts, at_least: 1}

@@ -4,6 +4,7 @@
 # - the next one. */ renew_note(holes);
 # + the next one. */
 name: stand_ins_meet_each_other_first
+seed_offset: 9
 duration: 4s
 cluster:
   nodes: 3

@@ -3,7 +3,7 @@
 # - expiry_revisit_all(node);
 # + expiry_revisit(node, 0);
 name: expired_key_outlives_quarantine
-seed_offset: 717136
+seed_offset: 717138
 duration: 4243559877ns
 converge_within: 200400ms
 spelling: scripts

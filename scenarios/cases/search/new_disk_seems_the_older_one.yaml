@@ -39,7 +39,7 @@ cluster:
     log_spares: 3
     compression: lz4
     memtable: 512
-  limits: {inline_value: 64, row_cache: 0, requests: 1}
+  limits: {inline_value: 64, requests: 1}
 network:
   connection_timeout: 3186ms
   link: {stall: {low: 1ms, high: 1706ms}, loss: 1/2000, latency: {low: 5ms}}
