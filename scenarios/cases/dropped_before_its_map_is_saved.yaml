@@ -2,7 +2,6 @@
 # started again as its owner, empty, and claimed to know all its writes.
 # proof: mark partition_drop_failed
 name: dropped_before_its_map_is_saved
-seed_offset: 100996
 duration: 9100ms
 cluster:
   nodes: 3
@@ -12,7 +11,7 @@ cluster:
   request_timeout: 200ms
   anti_entropy_interval: 500ms
   store: {memtable: 1KiB, log_segment: 16KiB}
-disk: {write_latency: 1ms, sync_latency: 2ms..20ms}
+disk: {write_latency: 1ms, sync_latency: 30ms}
 clients: [{count: 4, node: any, keys: 20, rate: 60, value_size: 1100, mix: {set: 1}}]
 faults:
   - {at: 1600ms, kind: leave, nodes: n1}

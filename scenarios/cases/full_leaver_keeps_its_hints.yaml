@@ -1,7 +1,6 @@
 # n2 is being replaced, and its disk is too full to pass its hints on. The move must end.
 # proof: mark hints_transferred
 name: full_leaver_keeps_its_hints
-seed_offset: 304752
 duration: 71s
 cluster:
   nodes: 5
@@ -24,6 +23,7 @@ faults:
   - {at: 1s, kind: disk, nodes: n1, disk: {capacity: 1400KiB, reports_free_space: true}}
   - {at: 1s, kind: disk, nodes: n2, disk: {capacity: 1320KiB, reports_free_space: true}}
   - {at: 1s, kind: disk, nodes: n3, disk: {capacity: 1240KiB, reports_free_space: true}}
+  - {at: 22s, kind: disk, nodes: n3, disk: {capacity: 1200KiB, reports_free_space: true}}
   - {at: 23s, kind: replace, from: n1, to: n4}
   - {at: 23s, kind: replace, from: n2, to: n5}
 expect:

@@ -4,7 +4,7 @@
 # cluster did not converge within 60.000 s after the last fault: n1 still keeps 1 hints
 # proof: engine/node/repair/handoff.c
 # - && driver_of(node, member)->has_work(node, member)
-# + && driver_of(node, member)->has_work(node, member) && node->replica->hints.members[member].count
+# + && driver_of(node, member)->has_work(node, member) && replica_hints(node)->members[member].count
 # + > 1
 name: hint_last_not_delivered
 duration: 910ms

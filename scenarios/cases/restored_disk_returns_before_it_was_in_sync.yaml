@@ -1,5 +1,6 @@
 # n1 is restored while n3 is down, so it cannot get in sync. When that directory returns after a
-# stand-in, it is an outdated volume, and not one more restore.
+# stand-in, it is an outdated volume, and not one more restore. At cluster version 13, no log
+# position gives it away.
 # proof: engine/node/replica/loss/holes.c
 # - if (is_news && note->id != holes->directories.own)
 # + if (is_news && note->id != holes->directories.own && !holes->is_restored)
@@ -13,6 +14,7 @@ cluster:
   gossip_interval: 100ms
   suspect_after: 200ms
   dead_after: 200ms
+  node_settings: [{nodes: all, old_program: true}]
 clients:
   - {name: locker, count: 1, node: any, rate: 30, timeout: 700ms, keys: 20, mix: {set: 1, get: 2}}
 faults:

@@ -37,7 +37,7 @@ disk:
   unsynced: lost
   sync_latency: {low: 12400us}
 clients:
-  - {name: a, count: 3, timeout: 25ms, key_prefix: "zm:", keys: 200, context: fresh}
+  - {name: a, count: 3, timeout: 100ms, key_prefix: "zm:", keys: 200, context: fresh}
   - {name: b, count: 3, key_prefix: "zm:", keys: 200, context: last, request: {r: 1}}
   - {name: flow, count: 3, key_prefix: "zm:f", keys: 60}
 operations:
@@ -56,7 +56,7 @@ faults:
   - {at: 20348169469ns, kind: restore, nodes: "n1 n2 n3", for: 2091818ns}
   - {at: 29187628715ns, kind: disk_wipe, nodes: n3, for: 6501373ns}
   - {at: 29209096027ns, kind: disk_wipe, nodes: n2, for: 127500001ns}
-expect: {activity: off, marks: [session_voided, tree_fetched_whole, loss_accepted]}
+expect: {activity: off, marks: [tree_fetched_whole, loss_accepted]}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

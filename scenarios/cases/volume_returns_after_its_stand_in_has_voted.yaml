@@ -1,8 +1,10 @@
 # Only n2 and the directory that stands in for n1's volume have the last writes. The volume returns
-# beside n3 while n2 is down, and the two must not form a majority.
+# beside n3 while n2 is down, and the two must not form a majority. At cluster version 13, no
+# log position gives the volume away.
 # proof: engine/node/replica/loss/holes.c
-# - if (is_news && note->id != holes->directories.own)
-# + if (is_news && note->id != holes->directories.own && !holes->was_confirmed)
+# - bool is_news = directories_merge(&holes->directories, note);
+# + bool is_news = directories_merge(&holes->directories, note) &&
+# + (note->id == holes->directories.own || !holes->was_confirmed);
 name: volume_returns_after_its_stand_in_has_voted
 duration: 5s
 cluster:
@@ -13,6 +15,7 @@ cluster:
   gossip_interval: 100ms
   suspect_after: 200ms
   dead_after: 200ms
+  node_settings: [{nodes: all, old_program: true}]
 clients: [{count: 2, node: any, rate: 40, timeout: 300ms, keys: 8, mix: {set: 1, get: 1}}]
 faults:
   - {at: 1s, for: 2s, kind: disk_absent, nodes: n1}

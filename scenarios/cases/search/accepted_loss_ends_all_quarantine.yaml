@@ -2,11 +2,11 @@
 # one of their replicas was down and had not been compared with.
 # proof: engine/node/repair/healing.c
 # - if (meets && (trust_is_out_of_sync(
-# + if (meets && damage->id > node->replica->accepted_last && (trust_is_out_of_sync(
+# + if (meets && damage->id > only_copy_last_given_up(node) && (trust_is_out_of_sync(
 name: accepted_loss_ends_all_quarantine
+seed_offset: 201399
 duration: 23388557537ns
 converge_within: 218400ms
-seed_offset: 201398
 cluster:
   checks_strict: false
   nodes: 4
