@@ -1,5 +1,5 @@
 # Large hints for members that leave are passed on without a cache. If that needed two lookups to
-# succeed at once, they would evict each other's blocks, and the move would take much longer.
+# succeed at once, the readers would evict the first one's block, and the move would wait for them.
 # proof: engine/node/repair/hints/handoff_settle.c
 # - if (status != STORE_NEED_BLOCK) buffer_deinit(&slot->value);
 # + buffer_deinit(&slot->value);
@@ -18,10 +18,14 @@ cluster:
 clients:
   - {name: a, count: 4, nodes: n1, keys: 60, value_size: 20000, mix: {set: 1},
      think_time: 50ms, stop: 5s}
-disk: {read_latency: 20ms}
+  - {name: readers, count: 40, nodes: n1, keys: 60, mix: {get: 1}, think_time: 0, timeout: 5s,
+     start: 5500ms}
 faults:
   - {at: 1500ms, kind: crash, nodes: "n2 n3 n4", for: 4s}
   - {at: 5500ms, kind: leave, nodes: "n2 n3"}
-duration: 8s
-converge_within: 14s
-expect: {activity: off, marks: [hint_passed_to_heirs]}
+  - {at: 5500ms, kind: disk, nodes: n1, disk: {read_latency: 20ms}}
+duration: 30s
+expect:
+  activity: off
+  marks: [hint_passed_to_heirs]
+  figures: [{figure: move_milliseconds_max, at_most: 16s}]
