@@ -4,7 +4,7 @@
 # - was_lost || (has_keys && is_damaged)
 # + false
 name: all_nodes_lose_a_balanced_layout
-seed_offset: 593405
+seed_offset: 593406
 duration: 2883841200ns
 converge_within: 189600ms
 cluster:

@@ -3,7 +3,7 @@
 # - lost > 0 && truth_have_last_copies(history, key, harmed, span)
 # + false
 name: backup_finds_the_last_copy_rotten
-seed_offset: 10
+seed_offset: 11
 duration: 147ms
 converge_within: 120s
 cluster:

@@ -3,9 +3,9 @@
 # - action_is(action, ACTION_COMPARES) && is_about_value(reply)
 # + false
 name: comparison_meets_siblings
+seed_offset: 235075
 duration: 440ms
 converge_within: 372s
-seed_offset: 235011
 cluster:
   checks_strict: false
   nodes: 3

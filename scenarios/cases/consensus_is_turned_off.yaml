@@ -3,7 +3,7 @@
 # - (will_be || !was) && !has_most
 # + !has_most
 name: consensus_is_turned_off
-seed_offset: 218140
+seed_offset: 218147
 duration: 3786740842ns
 converge_within: 194400ms
 cluster:

@@ -6,6 +6,7 @@
 # not seen it, is there alone
 # proof: tests/planted/dots_actor_kept_after_damage.patch
 name: dots_actor_kept_after_damage
+seed_offset: 75
 duration: 4040ms
 converge_within: 60s
 cluster:

@@ -7,6 +7,7 @@
 # + enum disk_status status = wait == &log->sync_wait ? DISK_OK : done->status; switch
 # + (log_writer_on_done(log, wait, status, store->now)) {
 name: durable_sync_error_ignored
+seed_offset: 2
 duration: 2025ms
 converge_within: 60s
 cluster: {nodes: 1, store: {sync: always}, keyspace: {dw: 0}}

@@ -2,7 +2,7 @@
 # proof: harness/judge/claims/claims_quorum.c
 # - && !asked.precedes_move
 name: each_acknowledged_just_before_a_move
-seed_offset: 874272
+seed_offset: 874300
 duration: 525703489ns
 converge_within: 402s
 cluster:

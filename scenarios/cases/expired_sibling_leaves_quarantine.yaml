@@ -4,7 +4,7 @@
 # - due == 0 || due >= expiry->first_due
 # + true
 name: expired_sibling_leaves_quarantine
-seed_offset: 314464
+seed_offset: 314473
 duration: 29188777512ns
 converge_within: 375s
 cluster:

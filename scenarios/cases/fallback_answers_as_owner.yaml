@@ -6,7 +6,7 @@
 # proof: engine/node/coordinator/write_round.c
 # - message.request = request->fallback_number;
 name: fallback_answers_as_owner
-seed_offset: 727328
+seed_offset: 727379
 duration: 3657ms
 converge_within: 201s
 cluster:

@@ -4,6 +4,7 @@
 name: floor_two_empty_nodes
 duration: 9s
 cluster:
+  node_settings: [{nodes: all, old_program: true}]
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, dw: 0}
   partitions: 1

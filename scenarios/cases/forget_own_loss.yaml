@@ -5,7 +5,7 @@
 # lost_writes: write #1 to k2 was acknowledged at 3.803640 s and is gone, and nothing superseded it
 # proof: tests/planted/damaged_partition_known.patch
 name: forget_own_loss
-seed_offset: 29
+seed_offset: 31
 duration: 4640ms
 converge_within: 60s
 cluster:

@@ -4,7 +4,7 @@
 # - excess >= most
 # + false
 name: hedged_copy_takes_the_last_room
-seed_offset: 451317
+seed_offset: 451319
 duration: 300ms
 converge_within: 1s
 cluster:

@@ -7,7 +7,7 @@
 # - claims_gossip(claims, host, &told);
 # + claims_promise(claims, host, told.promised); claims_gossip(claims, host, &told);
 name: hint_follows_a_promise_in_one_step
-seed_offset: 214692
+seed_offset: 214696
 duration: 7627442645ns
 converge_within: 522s
 cluster:

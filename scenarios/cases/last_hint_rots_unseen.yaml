@@ -4,7 +4,7 @@
 # - run_note_unseen_damage(run);
 # +
 name: last_hint_rots_unseen
-seed_offset: 214
+seed_offset: 252
 duration: 3s
 converge_within: 1s
 cluster:

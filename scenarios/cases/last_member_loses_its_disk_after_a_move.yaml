@@ -8,6 +8,7 @@ duration: 52197ms
 converge_within: 18m
 seed_offset: 256718
 cluster:
+  node_settings: [{nodes: all, old_program: true}]
   forms_first: false
   nodes: 3
   keyspace:

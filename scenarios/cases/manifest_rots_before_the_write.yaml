@@ -7,6 +7,7 @@ name: manifest_rots_before_the_write
 seed_offset: 914066
 duration: 14029209us
 cluster:
+  node_settings: [{nodes: all, old_program: true}]
   nodes: 2
   keyspace:
     n: 2

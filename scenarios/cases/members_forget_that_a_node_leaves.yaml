@@ -4,9 +4,9 @@
 # - record->has_rival && truth_last_loss(history) != 0
 # + false
 name: members_forget_that_a_node_leaves
+seed_offset: 226367
 duration: 3157400us
 converge_within: 206400ms
-seed_offset: 226317
 cluster:
   checks_strict: false
   forms_first: false

@@ -8,6 +8,7 @@
 # + bool superseded = order < 0 ? right->sibling_count > 0 && (right->siblings[0].flags &
 # + SIBLING_TOMBSTONE) == 0 && covers_next(&known_right, sibling->dot)
 name: merge_tombstone_loses
+seed_offset: 16
 duration: 1604ms
 converge_within: 60s
 cluster:
@@ -39,4 +40,3 @@ disk:
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}
-seed_offset: 2

@@ -5,6 +5,7 @@
 # trees over partition 4; their owners differ on k3
 # proof: tests/planted/merkle_their_keys_not_asked.patch
 name: merkle_their_keys_not_asked
+seed_offset: 45
 duration: 1001ms
 converge_within: 60s
 cluster:

@@ -7,6 +7,7 @@
 # - if (has_moved_away(node, &write))
 # + if (node->map == 0 && has_moved_away(node, &write))
 name: move_waiting_write_is_kept
+seed_offset: 4
 duration: 3550200us
 converge_within: 60s
 cluster:

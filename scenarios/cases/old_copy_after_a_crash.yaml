@@ -10,6 +10,7 @@ name: old_copy_after_a_crash
 duration: 3400ms
 converge_within: 90s
 cluster:
+  node_settings: [{nodes: all, old_program: true}]
   nodes: 2
   keyspace: {n: 2, r: 1, w: 2, sloppy: false, dw: 0}
   handoff_interval: 500ms

@@ -8,6 +8,7 @@ duration: 4s
 cluster:
   nodes: 3
   node_settings:
+    - {nodes: all, old_program: true}
     - {nodes: n3, clock: {offset: -11s}}
   keyspace: {n: 3, r: 1, w: 3, sloppy: false, dw: 0}
   partitions: 1
