@@ -11,6 +11,7 @@ duration: 818ms
 converge_within: 120s
 seed_offset: 442862
 cluster:
+  node_settings: [{nodes: all, old_program: true}]
   nodes: 2
   keyspace: {linearizable: true}
   partitions: 1

@@ -7,6 +7,7 @@ duration: 4204ms
 converge_within: 254400ms
 seed_offset: 64587
 cluster:
+  node_settings: [{nodes: all, old_program: true}]
   nodes: 2
   keyspace: {n: 1, r: 1, w: 1, dw: 0, pr: 0, pw: 0, sloppy: false, strict: false, siblings: error}
   partitions: 4

@@ -8,6 +8,7 @@ duration: 32600us
 converge_within: 366s
 seed_offset: 959796
 cluster:
+  node_settings: [{nodes: all, old_program: true}]
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: false}
   partitions: 2

@@ -7,6 +7,7 @@
 name: dots_old_disk_that_nobody_remembers
 duration: 7s
 cluster:
+  node_settings: [{nodes: all, old_program: true}]
   nodes: 3
   keyspace: {n: 3, r: 1, w: 3, sloppy: false, dw: 0}
   request_timeout: 200ms

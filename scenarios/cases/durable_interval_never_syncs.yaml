@@ -1,13 +1,9 @@
-# With sync: interval the log is never synced.
-#
-# Made by dunlin-sim shrink from scenarios/disks/interval_sync.yaml, seed 1. It failed by
-# regular_reads: a read of k0 that began at 1.689600 s gave nothing and missed write #1, which had
-# been acknowledged at 0.101865 s
+# With sync: interval the log is never synced. The write comes after the syncs of the start.
 # proof: engine/store/log/log_writer.c
 # - if (log->policy == STORE_SYNC_INTERVAL && log->sync_due.nanoseconds == UINT64_MAX)
 # + if (log->policy == STORE_SYNC_INTERVAL && log->sync_due.nanoseconds == 0)
 name: durable_interval_never_syncs
-duration: 1690ms
+duration: 4900ms
 converge_within: 60s
 cluster: {nodes: 1, store: {sync: interval, sync_interval: 100ms}, keyspace: {dw: 0}}
 disk:
@@ -18,10 +14,10 @@ disk:
 clients:
   - {name: client, count: 2}
 operations:
-  - {at: 100ms, client: client1, put: k0}
-  - {at: 1689ms, client: client2, read: k0}
+  - {at: 3100ms, client: client1, put: k0}
+  - {at: 4890ms, client: client2, read: k0}
 faults:
-  - {at: 1684ms, kind: crash, nodes: n1, for: 2ms, how: power}
+  - {at: 4800ms, kind: crash, nodes: n1, for: 2ms, how: power}
 network: {link: {latency: {low: 300us}}}
 reaches:
   - {figure: writes, at_least: 1}

@@ -1,13 +1,12 @@
-# n1 starts empty while the others are down. With w: 1 it could acknowledge a write by itself, and
+# n1 founds a cluster while the others are down. With w: 1 it could acknowledge a write alone, and
 # must not before it knows its write floor.
 # proof: tests/planted/floor_not_awaited.patch
 name: floor_not_awaited
 duration: 4s
-cluster: {nodes: 3, keyspace: {n: 3, r: 1, w: 1, sloppy: false, dw: 0}}
+cluster: {nodes: 3, forms_first: false, keyspace: {n: 3, r: 1, w: 1, sloppy: false, dw: 0}}
 clients: [{name: client, nodes: n1, keys: 1}]
 operations:
   - {at: 3s, client: client1, set: k0, reply: error}
 faults:
-  - {at: 1s, kind: crash, nodes: n2 n3, how: kill}
-  - {at: 1s, for: 100ms, kind: disk_wipe, nodes: n1}
+  - {at: 0s, kind: crash, nodes: n2 n3, how: kill}
 expect: {activity: off, marks: [write_refused_for_floor]}

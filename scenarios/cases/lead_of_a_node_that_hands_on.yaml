@@ -10,6 +10,7 @@ cluster:
   nodes: 3
   keyspace: {n: 2, r: 1, w: 1, sloppy: false, dw: 0}
   node_settings:
+    - {nodes: all, old_program: true}
     - {nodes: n1, clock: {offset: 20s}}
   store: {log_segment: 256KiB}
 clients:

@@ -1,15 +1,12 @@
 # A write that met a newer one is acknowledged where it stands.
-#
-# Made by dunlin-sim shrink from scenarios/quorums/delayed_writes.yaml, seed 1. It failed by
-# write_order: #1 is there under k20, although delete #2 came after it: begun at 0.020600 s, when #1
-# had ended, and acknowledged at 0.021870 s
 # proof: tests/planted/order_newer_ignored.patch
 name: order_newer_ignored
-duration: 30ms
+duration: 1783380403ns
 converge_within: 60s
 cluster:
-  nodes: 3
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
+  partitions: 64
+  nodes: 5
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false}
   request_timeout: 500ms
   gossip_interval: 200ms
   suspect_after: 2s
@@ -18,15 +15,20 @@ cluster:
   node_settings:
     - {nodes: n1, clock: {offset: 3s}}
     - {nodes: n2, clock: {offset: -3s}}
+  store: {log_segment: 256KiB, compression: none}
 network: {connection_timeout: 30s, link: {latency: {low: 300us}}}
 clients:
-  - {name: deleter, count: 1}
+  - {name: writer, count: 16, timeout: 700ms, keys: 300}
+  - {name: deleter, count: 2, keys: 300}
+  - {name: wanderer, count: 4, in_flight: 1024, timeout: 700ms, key_prefix: "hot:", keys: 12}
 operations:
-  - {at: 10ms, client: deleter1, node: n3, set: k20}
-  - {at: 20ms, client: deleter1, node: n2, remove: k20}
+  - {at: 1607174686ns, client: wanderer2, node: n5, remove: "hot:4"}
+  - {at: 1626109410ns, client: wanderer2, node: n3, remove: "hot:4"}
+  - {at: 1642283507ns, client: wanderer2, node: n4, set: "hot:4", size: 13288}
 faults:
-  - {at: 10ms, kind: partition, for: 20ms, groups: [n3, n2]}
-expect: {figures: []}
+  - {at: 1596161874ns, kind: pause, nodes: n1, for: 152466028ns}
+  - {at: 1643510367ns, kind: pause, nodes: n3, for: 107870036ns}
+expect: {activity: off, marks: [session_repaired, forward_hedged, write_hedged]}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
-  - {figure: writes, at_least: 1}
+  - {figure: writes, at_least: 3}

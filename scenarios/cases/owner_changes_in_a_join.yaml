@@ -13,6 +13,7 @@ spelling: scripts
 cluster:
   nodes: 5
   node_settings:
+    - {nodes: all, old_program: true}
     - {nodes: all, rack: r1}
     - {nodes: n2, rack: r2}
     - {nodes: "n1 n3"}

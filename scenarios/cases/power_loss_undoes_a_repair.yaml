@@ -9,6 +9,7 @@ seed_offset: 946759
 cluster:
   nodes: 4
   node_settings:
+    - {nodes: all, old_program: true}
     - {nodes: all, rack: r1}
     - {nodes: n2, rack: r2}
     - {nodes: "n1 n3"}

@@ -4,6 +4,7 @@
 # by figures: writes_in_doubt of the run is 1, and at most 0 is expected
 # proof: tests/planted/put_in_doubt_when_owner_dies.patch
 name: put_in_doubt_when_owner_dies
+seed_offset: 16
 duration: 130ms
 cluster: {nodes: 4, keyspace: {dw: 0}, partitions: 64}
 clients:
