@@ -1,3 +1,5 @@
+#include "engine/node/peers/peers.h"
+#include "engine/node/replica/replica_state.h"
 #include "tests/node/support/whole/small_cluster.h"
 
 #include <setjmp.h>
@@ -56,6 +58,24 @@ static void a_write_crosses_the_distance_once(void **state) {
         small_cluster_run(cluster, duration_of_seconds(10));
     }
     assert_int_equal(relays, 1);
+    small_cluster_destroy(cluster);
+}
+
+/* The first message may have to tell the relay's own position, but the second does not. */
+static void a_relay_tells_no_log_position_but_its_own(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create(all_must_have_it);
+    struct node *relay = small_cluster_node(cluster, EAST), *next = small_cluster_node(cluster, 3);
+    struct buffer foreign = {0};
+    log_position_encode(&(struct log_position){7, 7, 7, 7}, &foreign);
+    struct peer_message passed = {.kind = PEER_PROBE, .member = relay->member_ids[next->self]};
+    for (uint32_t i = 0; i < 2; i++) {
+        passed.position = buffer_bytes(&foreign);
+        assert_true(peer_send(relay, next->self, &passed));
+    }
+    small_cluster_run(cluster, duration_of_seconds(1));
+    assert_int_equal(loss_peer_of(&next->replica->loss, relay->self)->positions.count, 1);
+    buffer_deinit(&foreign);
     small_cluster_destroy(cluster);
 }
 
@@ -162,6 +182,7 @@ static void every_node_reads_with_every_quorum(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_write_crosses_the_distance_once),
+        cmocka_unit_test(a_relay_tells_no_log_position_but_its_own),
         cmocka_unit_test(a_refusal_names_the_data_centre),
         cmocka_unit_test(a_quorum_of_the_request_takes_the_place_of_that_of_the_data_centres),
         cmocka_unit_test(one_copy_makes_up_for_one_owner),
