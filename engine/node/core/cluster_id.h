@@ -6,7 +6,8 @@
  *     none or restored, on ALL members -- the first proposes an id, all save it --> settled, new id
  *
  * So one restored node rejoins its cluster, while a cluster that is restored as a whole becomes a
- * new one, which refuses the checkpoints of the former. shape/cluster_id_protocol.h runs this.
+ * new one, which refuses the checkpoints of the former. If some member is empty, the restored
+ * ones keep their id. shape/cluster_id_protocol.h runs this.
  *
  *     if (!cluster_id_is_compatible(&own, &other)) refuse();
  *     own = cluster_id_after_meeting(&own, &other);

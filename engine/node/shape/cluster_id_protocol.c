@@ -58,6 +58,20 @@ static uint64_t draw(const struct node *node) {
     return drawn == 0 ? 1 : drawn;
 }
 
+/* Whether all members are linked, of which some are empty and the rest restored with their id. */
+static bool is_restored_in_part(const struct node *node) {
+    bool has_empty = false, has_id = false;
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        const struct cluster_id *id =
+            is_self(node, member) ? &node->cluster_id : said_by(node, member);
+        if (id == NULL || cluster_id_is_settled(id))
+            return false;
+        has_empty |= !id->is_restored;
+        has_id |= id->value != 0;
+    }
+    return has_empty && has_id;
+}
+
 static void lead(struct node *node) {
     struct cluster_id_protocol *protocol = &node->shape->cluster_id;
     struct cluster_id *own = &node->cluster_id;
@@ -92,7 +106,10 @@ static void agree(struct node *node) {
     uint32_t first = members_at(node, 0);
     if (cluster_id_is_settled(own))
         return;
-    if (is_self(node, first))
+    /* The volume of an empty member may yet return, and a new identity would refuse it. */
+    if (is_restored_in_part(node))
+        *own = (struct cluster_id){.value = own->value, .follows_restore = own->follows_restore};
+    else if (is_self(node, first))
         lead(node);
     else if (said_by(node, first) != NULL && said_by(node, first)->proposed != 0)
         own->proposed = said_by(node, first)->proposed;

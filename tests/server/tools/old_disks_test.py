@@ -123,6 +123,23 @@ class OldDisksTest(ClusterTest):
         wait_until(lambda: self.reports("n1") and self.reports("n2"), "both report the loss")
         self.assert_no_lock_is_granted("n3")
 
+    def test_a_restored_node_among_empty_ones_still_takes_their_volumes(self):
+        self.dunlin("backup", "create", self.nodes.directory + "/backups", *self.at)
+        identity = self.nodes.info("n1")["cluster_id"]
+        self.lock_without_n3()
+        self.nodes.stop("n1", "n2")
+        self.restore("n1")
+        self.swap("n2")
+        self.swap("n3")
+        self.start("n1", "n2", "n3")
+        wait_until(lambda: self.reports("n2") and self.nodes.info("n2")["cluster_id"], "n2 reports")
+        self.assertEqual(self.nodes.info("n2")["cluster_id"], identity)
+        self.nodes.stop("n2")
+        self.swap("n2")
+        self.start("n2")
+        wait_until(lambda: self.dunlin("cluster", "accept-loss", "--yes", *self.at) and
+                   self.answer("GET", LOCKS[0]) == b"first", "the volume's locks are back")
+
     def test_a_cluster_that_is_restored_whole_reports_nothing(self):
         self.lock_without_n3()
         self.start("n3")
