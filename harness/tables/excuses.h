@@ -13,7 +13,7 @@
     X(COPIES_DESTROYED, copies_destroyed,                                                          \
       "can be lost only if all W nodes that acknowledged it lose their copy")                      \
     X(POWER_LOSS, power_loss, "If all W nodes lose power together")                                \
-    X(FAULTY_NODE, faulty_node, "a disk that was silently rolled back to an old copy")             \
+    X(FAULTY_NODE, faulty_node, "no member that is up remembers its later writes")                 \
     X(READ_MISSES_LOST_COPY, read_misses_lost_copy,                                                \
       "A node loses its copy if its disk is lost, corrupted or rolled back")                       \
     X(CLOCK_SKEW, clock_skew, "earlier of two writes")                                             \
@@ -22,7 +22,7 @@
     X(BACKUP_DAMAGED, backup_damaged, "W disks are lost or corrupt")                               \
     X(BACKUP_WITHOUT_MEMBERS, backup_without_members, "a backup is made with members down")        \
     X(NEAR_FAULT, near_fault, "within one `request_timeout` of the start or end of a fault")       \
-    X(BEYOND_FAULT_MODEL, beyond_fault_model, "a disk or machine is rolled back to a snapshot")
+    X(BEYOND_FAULT_MODEL, beyond_fault_model, "If none is left, those writes are lost")
 
 #define AS_ENUMERATOR(enumerator, ...) EXCUSE_##enumerator,
 enum excuse { EXCUSES(AS_ENUMERATOR) EXCUSE_COUNT };
