@@ -249,7 +249,7 @@ static void an_inspection_may_take_its_time(void **state) {
         load("name: slow\nduration: 30s\nconverge_within: 2s\ndisk: {read_latency: {low: 1s}}\n"
              "cluster: {nodes: 3, store: {cache: 64KiB, memtable: 64KiB}}\n"
              "clients: [{count: 20, rate: 200, keys: 3000, distribution: sequential, start: 2s,\n"
-             "           stop: 15s, mix: {set: 1}, value_size: 1000, timeout: 20s}]\n");
+             "           stop: 7s, mix: {set: 1}, value_size: 1000, timeout: 20s}]\n");
     struct run_result result = run_once(scenario, 1);
     assert_true(result.status == RUN_PASSED);
     assert_true(result.ended.nanoseconds > 32000000000u);

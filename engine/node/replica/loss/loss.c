@@ -62,7 +62,9 @@ static struct keyspace_replicas view_keyspace(const struct node *node,
         view.sides[side].replicas = replicas;
         view.sides[side].w = config->linearizable ? most_of(bits_count(replicas)) : config->w;
     }
-    view.is_next = view.is_replica && (view.sides[0].replicas & set->self) == 0;
+    /* A directory that starts by an old map casts no vote by it, and must claim nothing. */
+    view.is_next = view.is_replica && (view.sides[0].replicas & set->self) == 0 &&
+                   node->identity.is_marked && !write_floor_awaits_map(node);
     return view;
 }
 

@@ -297,6 +297,7 @@ static void a_clock_a_day_behind_excuses_only_writes_of_a_node_that_has_lost_dat
     history->truth.uptime->nodes[N1].has_settled = true;
     assert_true(is_blamed(&recorded, write, 60, 1000));
     truth_note_wipe(history, N1, 1);
+    history->truth.uptime->nodes[N1].marked_since = 1;
     assert_false(is_blamed(&recorded, write, 60, 1000));
     assert_true(read_is_blamed(&recorded, 60));
     truth_note_clock(history, N1, (struct wall_time){epoch}, false, second(61).nanoseconds);
