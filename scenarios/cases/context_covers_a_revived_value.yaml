@@ -4,7 +4,7 @@
 # - return write->context_at != 0 && write->key == value->key
 # + return false
 name: context_covers_a_revived_value
-duration: 501ms
+duration: 751ms
 converge_within: 276s
 seed_offset: 633199
 cluster:
@@ -53,13 +53,13 @@ clients:
   - {name: a, count: 1, key_prefix: "ya:", context: last}
   - {name: b, count: 1, key_prefix: "ya:", context: none}
 operations:
-  - {at: 300ms, client: b1, put: "ya:12", ttl: 13ms}
-  - {at: 336ms, client: a1, node: n2, read: "ya:12"}
-  - {at: 500ms, client: a1, node: n2, put: "ya:12"}
-  - {at: 500ms, client: b1, node: n1, read: "ya:12"}
+  - {at: 550ms, client: b1, put: "ya:12", ttl: 13ms}
+  - {at: 586ms, client: a1, node: n2, read: "ya:12"}
+  - {at: 750ms, client: a1, node: n2, put: "ya:12"}
+  - {at: 750ms, client: b1, node: n1, read: "ya:12"}
 faults:
-  - {at: 100ms, kind: clock_step, nodes: n2, by: 3800000ms}
-  - {at: 340ms, kind: audit, operation: persist}
+  - {at: 350ms, kind: clock_step, nodes: n2, by: 3800000ms}
+  - {at: 590ms, kind: audit, operation: persist}
 expect: {activity: off}
 reaches:
   - {figure: writes, at_least: 1}

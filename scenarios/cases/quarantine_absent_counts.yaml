@@ -5,7 +5,7 @@
 # began
 # proof: tests/planted/quarantine_absent_counts.patch
 name: quarantine_absent_counts
-seed_offset: 9
+seed_offset: 10
 duration: 1038265128ns
 converge_within: 60s
 cluster:

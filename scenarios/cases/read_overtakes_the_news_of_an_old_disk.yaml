@@ -7,6 +7,7 @@ name: read_overtakes_the_news_of_an_old_disk
 seed_offset: 54
 duration: 2600ms
 cluster:
+  node_settings: [{nodes: all, old_program: true}]
   nodes: 3
   partitions: 1
   keyspace: {n: 2, r: 1, w: 2, sloppy: false, dw: 0}

@@ -4,7 +4,7 @@
 # - are_well = link->spell.condition == CONDITION_WELL
 # + are_well = link->spell.condition >= CONDITION_AILING
 name: read_shed_over_a_bad_link
-seed_offset: 1904
+seed_offset: 1914
 duration: 6500ms
 converge_within: 180s
 cluster:

@@ -7,6 +7,7 @@
 # - refuse_read(node, read, PEER_BUSY, &answer);
 # + refuse_read(node, read, PEER_OK, &answer);
 name: refused_read_says_absent
+seed_offset: 9
 duration: 2750ms
 cluster:
   nodes: 4
@@ -29,4 +30,3 @@ reaches:
   - {figure: writes, at_least: 2}
   - {figure: reads, at_least: 1}
   - {figure: flushes, at_least: 1}
-seed_offset: 6

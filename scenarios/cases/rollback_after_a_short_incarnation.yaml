@@ -6,6 +6,7 @@
 name: rollback_after_a_short_incarnation
 duration: 4s
 cluster:
+  node_settings: [{nodes: all, old_program: true}]
   nodes: 3
   keyspace: {n: 3, r: 1, w: 3, sloppy: false, dw: 0}
   partitions: 1

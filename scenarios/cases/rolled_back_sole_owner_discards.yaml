@@ -7,6 +7,7 @@ duration: 8233025839ns
 converge_within: 222s
 seed_offset: 493439
 cluster:
+  node_settings: [{nodes: all, old_program: true}]
   nodes: 2
   founders: 1
   keyspace: {n: 2, r: 1, w: 2, sloppy: false, dw: 0}

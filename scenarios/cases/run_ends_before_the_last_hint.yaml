@@ -4,7 +4,7 @@
 # - (may_depend || left->hints.items[i].is_delayed)
 # + false
 name: run_ends_before_the_last_hint
-seed_offset: 32
+seed_offset: 33
 duration: 3s
 converge_within: 1s
 cluster:

@@ -4,9 +4,9 @@
 # - (counted & ~places) < min_u32(bits_count(counted),
 # + (kept & ~places) < min_u32(bits_count(replicas),
 name: given_up_nodes_hide_a_loss
+seed_offset: 130254
 duration: 6123433221ns
 converge_within: 654s
-seed_offset: 130253
 cluster:
   nodes: 5
   keyspace: {n: 3, r: 2, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: false}

@@ -4,9 +4,9 @@
 # - return !merge->found && vector_counter(
 # + return false && vector_counter(
 name: hidden_key_loses_a_sibling
+seed_offset: 552968
 duration: 3542142438ns
 converge_within: 190800ms
-seed_offset: 552948
 cluster:
   forms_first: false
   nodes: 4

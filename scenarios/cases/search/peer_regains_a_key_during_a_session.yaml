@@ -44,6 +44,7 @@ cluster:
   fixed_limits: {compaction_piece: 1KiB, table_index: 32}
   scrub_interval: 5s
   node_settings:
+    - {nodes: all, old_program: true}
     - {nodes: n1, clock: {offset: 500ms}}
   work_cost: {entry: 0, kibibyte: 0, socket: 0}
 network:
