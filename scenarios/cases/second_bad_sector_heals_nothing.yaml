@@ -3,9 +3,9 @@
 # - if (entry->current->bad_bytes == 0)
 # + entry->current->bad_bytes = 0;
 name: second_bad_sector_heals_nothing
+seed_offset: 868798
 duration: 2401ms
 converge_within: 279s
-seed_offset: 868787
 cluster:
   forms_first: false
   nodes: 3

@@ -4,6 +4,7 @@
 name: strict_read_of_an_unsynced_write
 duration: 1100ms
 cluster:
+  node_settings: [{nodes: all, old_program: true}]
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, dw: 2, sloppy: false, strict: true}
   partitions: 1

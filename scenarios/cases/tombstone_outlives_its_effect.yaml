@@ -33,6 +33,7 @@ cluster:
     compression: none
   limits: {hints: 256, repair_rate: 1MiB, inline_value: 64}
   node_settings:
+    - {nodes: all, old_program: true}
     - {nodes: n1, clock: {offset: 7300ms}}
   step_cost: 5us
   work_cost: {entry: 0, kibibyte: 0, socket: 0}

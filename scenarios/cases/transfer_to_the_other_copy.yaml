@@ -2,7 +2,7 @@
 # copy, the loss of n2's disk takes both.
 # proof: tests/planted/transfer_to_the_other_copy.patch
 name: transfer_to_the_other_copy
-seed_offset: 62
+seed_offset: 63
 duration: 5920653807ns
 converge_within: 120s
 cluster:

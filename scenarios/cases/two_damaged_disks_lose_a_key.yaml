@@ -3,7 +3,7 @@
 # then discard those as deleted, and the removal would spread to n3, whose disk is intact.
 # proof: tests/planted/two_damaged_disks_lose_a_key.patch
 name: two_damaged_disks_lose_a_key
-seed_offset: 12
+seed_offset: 16
 duration: 5s
 cluster:
   nodes: 3

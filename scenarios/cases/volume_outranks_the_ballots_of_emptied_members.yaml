@@ -8,6 +8,7 @@ duration: 511ms
 converge_within: 8m
 seed_offset: 442862
 cluster:
+  node_settings: [{nodes: all, old_program: true}]
   nodes: 2
   keyspace: {linearizable: true}
   partitions: 1

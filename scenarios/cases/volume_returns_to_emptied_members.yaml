@@ -46,6 +46,7 @@ cluster:
   limits: {row_cache: 100}
   fixed_limits: {compaction_piece: 1KiB, manifest: 1KiB}
   node_settings:
+    - {nodes: all, old_program: true}
     - {nodes: n1, clock: {offset: 8s}}
 network: {connection_timeout: 2100ms, link: {latency: {low: 300us}}}
 disk:

@@ -34,6 +34,7 @@ cluster:
     cache: 4096
     block: 4096
   node_settings:
+    - {nodes: all, old_program: true}
     - {nodes: n2, weight: 8}
 network: {connection_timeout: 440ms}
 disk: {unsynced: lost}

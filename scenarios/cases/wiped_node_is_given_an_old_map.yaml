@@ -5,6 +5,7 @@
 name: wiped_node_is_given_an_old_map
 duration: 16s
 cluster:
+  node_settings: [{nodes: all, old_program: true}]
   nodes: 2
   founders: 1
   partitions: 4

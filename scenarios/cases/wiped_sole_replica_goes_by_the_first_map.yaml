@@ -6,6 +6,7 @@ name: wiped_sole_replica_goes_by_the_first_map
 duration: 9s
 converge_within: 222s
 cluster:
+  node_settings: [{nodes: all, old_program: true}]
   nodes: 4
   founders: 2
   keyspace: {n: 1, r: 1, w: 1, dw: 0, pr: 0, pw: 0, sloppy: true, strict: false}

@@ -8,6 +8,7 @@ seed_offset: 14
 duration: 1210ms
 converge_within: 120s
 cluster:
+  node_settings: [{nodes: all, old_program: true}]
   keyspaces:
     - {name: other, prefix: "other:", n: 2, dw: 0}
   gossip_interval: 100ms

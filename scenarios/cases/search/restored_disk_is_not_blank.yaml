@@ -12,6 +12,7 @@ cluster:
   forms_first: false
   nodes: 4
   node_settings:
+    - {nodes: all, old_program: true}
     - {nodes: all, datacentre: west}
     - {nodes: "n1 n3", datacentre: east}
   keyspace: {linearizable: true, n: {east: 2, west: 1}, atomicity: best_effort}

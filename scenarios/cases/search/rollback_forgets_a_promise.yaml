@@ -8,6 +8,7 @@ duration: 7435033743ns
 converge_within: 120s
 seed_offset: 247141
 cluster:
+  node_settings: [{nodes: all, old_program: true}]
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
   keyspaces:
     - {name: locks, prefix: "lock:", linearizable: true}

@@ -4,7 +4,7 @@
 # - known, expiry_slowest_living_clock(node)
 # + known, node->wall
 name: wrong_tree_and_a_fast_clock
-seed_offset: 837758
+seed_offset: 837759
 cluster:
   nodes: 3
   keyspace:

@@ -4,7 +4,7 @@
 # - meets || may_have_taken_trees(node, damage)
 # + meets
 name: wrong_tree_unreadable_at_a_start
-seed_offset: 38
+seed_offset: 39
 duration: 5s
 converge_within: 195s
 cluster:
