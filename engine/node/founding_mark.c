@@ -17,6 +17,13 @@ void founding_mark_load(struct node *node, bool has_damaged_record) {
     node->identity.is_marked |= has_belonged_to_cluster(node, has_damaged_record);
 }
 
+/* A member that was heard on an empty directory may have its volume back by now, and know of a
+ * newer map. Those that still wait tell their floors again when the mark reaches them. */
+void founding_mark_take(struct node *node) {
+    node->identity.is_marked = true;
+    write_floor_forget_all(node);
+}
+
 /* Unmarked peers have passed over this node's notes, so they get the whole floor again. */
 void founding_mark_spread(struct node *node) {
     module_wake(node, MODULE_SHAPE);

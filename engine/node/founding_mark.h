@@ -14,7 +14,8 @@
 
 /* At the start, once the cluster's identity is loaded. */
 void founding_mark_load(struct node *node, bool has_damaged_record);
-/* The node serves, and `identity.is_marked` has just been set. */
+/* The node serves, and gets the mark. It spreads that once it has taken the same event's news. */
+void founding_mark_take(struct node *node);
 void founding_mark_spread(struct node *node);
 
 #endif

@@ -46,6 +46,11 @@ bool write_floor_has_heard_all(const struct node *node) {
     return true;
 }
 
+void write_floor_forget_all(struct node *node) {
+    for (uint32_t member = 0; members_next(node, &member); member++)
+        node->peers->members[member]->has_told_floor = false;
+}
+
 bool write_floor_awaits_map(const struct node *node) {
     for (uint32_t member = 0; members_next(node, &member); member++) {
         if (write_floor_is_awaited(node, member) && node->peers->members[member]->has_told_floor)

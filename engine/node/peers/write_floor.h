@@ -54,6 +54,8 @@ bool write_floor_covers_partition(const struct node *node, uint16_t partition, u
 bool write_floor_is_heard(const struct node *node, uint32_t member);
 /* The opposite, but neither for this node nor for a member that was given up. */
 bool write_floor_is_awaited(const struct node *node, uint32_t member);
+/* No member counts as heard until it tells its floor again. */
+void write_floor_forget_all(struct node *node);
 /* Whether some member has told its floor by a map that this node has yet to get. */
 bool write_floor_awaits_map(const struct node *node);
 

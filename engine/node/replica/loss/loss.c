@@ -151,7 +151,8 @@ void loss_review(struct node *node) {
         review_partitions(node, NULL);
     map_doubt_review(node);
     loss->has_news = loss->awaits_disk = false;
-    loss->has_heard_all = loss->has_heard_all || write_floor_has_heard_all(node);
+    loss->has_heard_all =
+        loss->has_heard_all || (node->identity.is_marked && write_floor_has_heard_all(node));
     if (!loss->holes.was_confirmed)
         loss->holes.was_confirmed = node->identity.is_valid && has_heard_notes(node);
     if (loss->holes.is_restored && node->identity.is_valid && loss->has_heard_all &&
