@@ -4,9 +4,9 @@
 # - if (partition < claims->ledger.partition_count &&
 # + if (evidence_roles(claims, node, partition, &roles) &&
 name: quarantine_ends_while_a_node_gains_keys
+seed_offset: 408682
 duration: 917077065ns
 converge_within: 4m
-seed_offset: 408636
 cluster:
   forms_first: false
   nodes: 4

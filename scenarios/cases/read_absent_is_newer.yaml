@@ -8,7 +8,7 @@
 # + if (payload.size == 0 && take_merged(request, slot, payload, payload)) return READ_IS_MERGED;
 # + struct object received, held;
 name: read_absent_is_newer
-seed_offset: 66
+seed_offset: 199
 duration: 8617ms
 converge_within: 60s
 cluster:
