@@ -51,7 +51,7 @@ struct disk {
     bool lacks_floor; /* It was emptied, and its node has since met only nodes with such disks. */
     /* It was emptied, has no founding mark, and its node has met only nodes with such disks. */
     bool lacks_past;
-    bool is_warned;   /* a member has named a newer map, and the node knows of its loss */
+    bool is_warned; /* a member has named a newer map, and the node knows of its loss */
     uint64_t started_at, saved_map, lost_map;
     LIST_OF(struct faulty_start) faulty;
 };

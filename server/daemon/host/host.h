@@ -43,8 +43,8 @@ struct host_options {
     const char *record_path;    /* null: the node is not recorded */
     uint64_t record_bytes_max;
     uint32_t io_threads, read_threads;
-    uint32_t loop_descriptors;  /* of the I/O threads and the monitor */
-    uint32_t files_max;         /* of the store, open at once */
+    uint32_t loop_descriptors; /* of the I/O threads and the monitor */
+    uint32_t files_max;        /* of the store, open at once */
 };
 
 struct host;

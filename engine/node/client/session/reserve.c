@@ -50,6 +50,7 @@ void node_count_refused_client(struct node *node) {
 
 /* A client whose command is under way gets no error, for that would say that it has not run. */
 static void push_out(struct node *node, struct node_link *link) {
+    CHECK(link != NULL);
     node_count_refused_client(node);
     if (link->session != NULL &&
         (link->session->is_operator || reply_queue_count(&link->session->queue) > 0)) {
@@ -69,7 +70,7 @@ void reserve_accept(struct node *node, struct node_link *link) {
     /* Operators fill the reserve only after a reload has made it smaller. */
     if (undecided.count + operators.count >= reserve_size(node->config.clients_max))
         push_out(node, undecided.count > operators.count / 2 ? undecided.idlest : operators.idlest);
-    *LIST_ADD(&reserve->links) = link;
+    *LIST_ADD(&reserve->links) = link; /* NOLINT(bugprone-sizeof-expression): it has pointers */
     link->is_in_reserve = true;
 }
 

@@ -64,7 +64,7 @@ struct holes {
     uint64_t changes;   /* Grows whenever a hole or the own note changes. */
     bool was_confirmed; /* This directory has served the cluster before it heard of another. */
     bool is_restored;   /* It is a backup, and has yet to learn whether the cluster has gone on. */
-    bool doubts_map; /* map_doubt.h */
+    bool doubts_map;    /* map_doubt.h */
     bool is_unsaved;
 };
 
@@ -87,10 +87,10 @@ struct keyspace_replicas {
     struct {
         uint32_t replicas, w;
     } sides[2];
-    bool is_replica;   /* this node, now or after the move */
-    bool is_next;      /* only after the move */
-    bool is_only_copy; /* only_copy.h */
-    bool has_votes;    /* Some of its writes take a ballot. */
+    bool is_replica;      /* this node, now or after the move */
+    bool is_next;         /* only after the move */
+    bool is_only_copy;    /* only_copy.h */
+    bool has_votes;       /* Some of its writes take a ballot. */
     bool is_linearizable; /* All do, so a directory takes none before it has claimed. */
 };
 

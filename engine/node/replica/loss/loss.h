@@ -29,10 +29,10 @@ struct kept_statement {
 };
 
 struct loss_peer {
-    struct kept_statement latest; /* from the member's last write floor */
+    struct kept_statement latest;    /* from the member's last write floor */
     struct peer_positions positions; /* rollback.h */
-    uint64_t told_digest;         /* of what this node has last told the member */
-    bool is_due;                  /* The member may have to be told again. */
+    uint64_t told_digest;            /* of what this node has last told the member */
+    bool is_due;                     /* The member may have to be told again. */
 };
 
 struct loss_state {

@@ -44,11 +44,11 @@ enum { CLUSTER_ID_SIZE = 17 };
 struct node_view {
     const char *name, *address, *rack, *datacentre; /* borrowed from the view */
     enum node_state state;
-    char problem[512];   /* a sentence, or empty */
-    bool has_lone_clock; /* and that is its problem */
+    char problem[512];    /* a sentence, or empty */
+    bool has_lone_clock;  /* and that is its problem */
     bool awaits_founding; /* so it serves nothing, and that is its problem */
-    bool answers;        /* the figures below are known */
-    bool agrees;         /* the same members and partitions: what it says of them counts */
+    bool answers;         /* the figures below are known */
+    bool agrees;          /* the same members and partitions: what it says of them counts */
     bool is_short_of_memory, is_full_of_hints;
     uint64_t uptime_seconds, clients, keys, bytes;
     uint64_t hints_kept; /* by it for others */
