@@ -43,7 +43,11 @@ void run_forget_losses(struct run *run) {
 /* By docs/disks.md. A member that is given up counts as a lost disk. */
 static bool is_cause(const struct history *history, struct node_set replicas,
                      const struct keyspace_config *keyspace, struct node_set lacking) {
-    uint32_t w = keyspace->linearizable ? most_of(node_set_count(replicas)) : keyspace->w;
+    uint32_t most = most_of(node_set_count(replicas));
+    uint32_t w = keyspace->linearizable ? most : keyspace->w;
+    /* A conditional write takes a majority, and leaves out the data centres' own quorums. */
+    if (keyspace->w_place != QUORUM_ANYWHERE && truth_has_ballots(&history->truth))
+        w = min_u32(w, most);
     lacking = node_set_union(lacking, truth_given_up(history));
     return node_set_count(node_set_common(replicas, lacking)) >=
            min_u32(max_u32(w, 2), node_set_count(replicas));
