@@ -140,6 +140,17 @@ class OldDisksTest(ClusterTest):
         wait_until(lambda: self.dunlin("cluster", "accept-loss", "--yes", *self.at) and
                    self.answer("GET", LOCKS[0]) == b"first", "the volume's locks are back")
 
+    def test_two_restored_nodes_beside_an_empty_one_report_a_loss(self):
+        self.dunlin("backup", "create", self.nodes.directory + "/backups", *self.at)
+        self.lock_without_n3()
+        self.nodes.stop("n1", "n2")
+        self.restore("n1")
+        self.restore("n2")
+        self.swap("n3")
+        self.start("n1", "n2", "n3")
+        wait_until(lambda: all(map(self.reports, self.nodes.founders)), "all report the loss")
+        self.assert_no_lock_is_granted("n1")
+
     def test_a_cluster_that_is_restored_whole_reports_nothing(self):
         self.lock_without_n3()
         self.start("n3")

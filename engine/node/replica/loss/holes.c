@@ -195,6 +195,16 @@ static bool hear_of_own(struct holes *holes, const struct directory_note *note,
     return is_news;
 }
 
+/* Only a directory that has missed another one leaves partitions unclaimed. */
+static bool has_lost_directory(const struct holes *holes, const struct statement *told) {
+    const struct directory *peer =
+        directories_find(&holes->directories, told->member, told->directory);
+    bool has = false;
+    for (uint32_t i = 0; peer != NULL && !has && i < holes->partition_count; i++)
+        has = bitmap_has(buffer_bytes(&peer->unclaimed), i);
+    return has;
+}
+
 bool holes_hear(struct holes *holes, const struct statement *told, uint32_t by_consensus) {
     struct directories *known = &holes->directories;
     struct directory_note note;
@@ -216,6 +226,11 @@ bool holes_hear(struct holes *holes, const struct statement *told, uint32_t by_c
             holes_forget_sessions(holes);
             buffer_clear(&directories_find(known, note.member, note.id)->compared);
         }
+    }
+    /* Not all members were restored then, so the operator has not chosen to go back in time. */
+    if (holes->is_restored && has_lost_directory(holes, told)) {
+        holes_miss_original(holes);
+        misses = true;
     }
     if (misses && is_forgotten(known, told->notes)) {
         for (uint32_t i = 0; i < holes->partition_count; i++)

@@ -60,7 +60,10 @@ static struct keyspace_replicas view_keyspace(const struct node *node,
         for (uint32_t i = 0; i < place.n; i++)
             replicas |= (places >> i & 1) != 0 ? replica_set_place_bit(set, place.list[i]) : 0;
         view.sides[side].replicas = replicas;
-        view.sides[side].w = config->linearizable ? most_of(bits_count(replicas)) : config->w;
+        /* A ballot needs only a majority, also where `w: each` is more. */
+        uint32_t most = most_of(bits_count(replicas));
+        bool is_fewer = view.has_votes && config->w_place != QUORUM_ANYWHERE && most < config->w;
+        view.sides[side].w = config->linearizable || is_fewer ? most : config->w;
     }
     /* A directory that starts by an old map casts no vote by it, and must claim nothing. */
     view.is_next = view.is_replica && (view.sides[0].replicas & set->self) == 0 &&

@@ -5,7 +5,7 @@
  *     a position that it lacks   opens holes, as if the disk were lost (holes.h)
  *
  * A restored node forgets all positions. So it hears one of its former directory exactly if some
- * member has outlived the backup. If none has, the operator has restored the whole cluster.
+ * member has outlived the backup. If none has, and none is empty, all have been restored.
  *
  *     rollback_refresh(node);                                // the log may have advanced
  *     if (!rollback_hear(node, member, message->position)) ...
