@@ -1,4 +1,4 @@
-# A plain write needs all five replicas here, but a lock only three. So three lost disks may take it.
+# A plain write needs all five replicas here, but a lock only three. So three disks may take it.
 # proof: engine/node/replica/loss/loss.c
 # - && config->w_place != QUORUM_ANYWHERE
 # + && false

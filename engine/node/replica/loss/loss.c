@@ -65,9 +65,9 @@ static struct keyspace_replicas view_keyspace(const struct node *node,
         bool is_fewer = view.has_votes && config->w_place != QUORUM_ANYWHERE && most < config->w;
         view.sides[side].w = config->linearizable || is_fewer ? most : config->w;
     }
-    /* A directory that starts by an old map casts no vote by it, and must claim nothing. */
-    view.is_next = view.is_replica && (view.sides[0].replicas & set->self) == 0 &&
-                   node->identity.is_marked && !write_floor_awaits_map(node);
+    /* An unconfirmed directory may go by an old map. It casts no such vote, and claims nothing. */
+    view.is_next =
+        view.is_replica && (view.sides[0].replicas & set->self) == 0 && node->identity.is_valid;
     return view;
 }
 
