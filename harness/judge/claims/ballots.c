@@ -9,7 +9,7 @@
 /* The greatest ballot that a node has promised for a key. */
 struct bound {
     uint64_t ballot, at, map;
-    uint64_t shared; /* the greatest that another node has promised too */
+    uint64_t shared, shared_at; /* the greatest that another node has promised too */
     /* The ballot of the last value that it stored below its promise, and that promise. */
     uint64_t non_vote, non_vote_under;
 };
@@ -72,11 +72,13 @@ static bool may_have_forgotten(const struct vote *vote, const struct bound *boun
 static struct bound *bound_of(const struct vote *vote) {
     struct bound *bound =
         find_or_add(vote, &vote->ballots->bounds, vote->node, sizeof(struct bound));
+    /* An owner promises first. If it loses its disk before another one has, the round is over. */
+    if (bound->ballot != 0 && truth_data_lost_at(vote->history, vote->node) >= bound->at) {
+        bound->ballot = bound->shared;
+        bound->at = bound->shared_at;
+    }
     if (bound->ballot != 0 && may_have_forgotten(vote, bound))
         bound->ballot = bound->shared = 0;
-    /* An owner promises first. If it loses its disk before another one has, the round is over. */
-    if (bound->ballot != 0 && truth_data_lost_at(vote->history, vote->node) >= bound->at)
-        bound->ballot = bound->shared;
     return bound;
 }
 
@@ -91,8 +93,10 @@ static void bind(const struct vote *vote, struct bound *bound, uint64_t ballot) 
          node_set_count(round->promised) > 1 && node_set_next(round->promised, &other.node);
          other.node++) {
         bound = bound_of(&other);
-        if (bound->ballot >= ballot)
-            bound->shared = larger_of(bound->shared, ballot);
+        if (bound->ballot >= ballot && bound->shared <= ballot) {
+            bound->shared = ballot;
+            bound->shared_at = claims_now(vote->claims);
+        }
     }
 }
 
