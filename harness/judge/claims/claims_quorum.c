@@ -260,6 +260,13 @@ static bool is_last_returned_copy(const struct claims *claims, const struct copy
     if (key->was_set_aside || !node_set_is_empty(version_nodes(version, COPY_DISCARDED)) ||
         node_set_meets(node_set_minus(holders, version_nodes(version, COPY_LOST)), roles->owners))
         return false;
+    /* A replica that still had it when this disk came back has taken it over. */
+    const struct history *history = claims->ledger.history;
+    for (uint32_t node = 0; node_set_next(holders, &node); node++) {
+        if (node_set_has(roles->owners, node) &&
+            truth_data_lost_at(history, node) > truth_data_lost_at(history, copy->node))
+            return false;
+    }
     for (uint32_t i = 0; i < key->copies.count; i++) {
         const struct copy *other = &key->copies.items[i];
         if (other != copy && (other->is_doubtful || copy_knows(other, sibling)))
