@@ -202,13 +202,23 @@ static void advise(const char *node) {
                        node, node);
 }
 
+/* A node that knows no other member waits for nobody, and takes a new cluster identity. */
+static bool would_find_others(const struct move *move, const char *node) {
+    return move->saved->member_count > 1 || move->present->member_count == 1 ||
+           transfer_say("the backup is from a time when %s was the only member, so it would serve "
+                        "as a second cluster. Start it on an empty directory with --join: it then "
+                        "fetches its data from the others",
+                        node);
+}
+
 static bool ask_what_moved(const struct backup_options *options, const struct backup_index *index,
                            uint32_t *moved) {
     struct member_links links;
     struct move move;
     bool is_known = member_links_open(&links, &options->common.access) &&
                     find_move(&move, index, links.client.map, options->node) &&
-                    is_of_cluster(index, &links, options->path);
+                    is_of_cluster(index, &links, options->path) &&
+                    would_find_others(&move, options->node);
     *moved = is_known ? count_moved(&move) : 0;
     member_links_close(&links);
     return is_known;

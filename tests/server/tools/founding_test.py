@@ -209,6 +209,19 @@ class SoleFounderTest(FoundingTest):
         self.assertNotIn("another cluster", nodes.log("n1"))
         wait_until(lambda: ask(nodes.port, "GET", "old") == b"v", "n1 serves")
 
+    def test_a_backup_from_before_the_growth_makes_no_second_cluster(self):
+        nodes, backups = self.nodes, f"{self.directory}/backups"
+        nodes.start()
+        self.dunlin("backup", "create", backups, "--address", nodes.address)
+        nodes.launch("n2", "--join", nodes.address)
+        nodes.await_log("n2", "is planned")
+        self.dunlin("cluster", "commit", "--wait", "--address", nodes.address)
+        restored = f"{self.directory}/restored"
+        self.assertIn("only member", self.dunlin("backup", "restore", backups, "--node", "n1",
+                                                 "--dir", restored, "--address", nodes.address,
+                                                 code=1))
+        self.assertFalse(os.path.exists(restored))
+
     def test_only_always_founds_without_a_mark(self):
         self.nodes.start()
         for settings in "", "founding: once\n", "founding: loopback\n":
