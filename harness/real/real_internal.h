@@ -208,6 +208,8 @@ void operator_tend(struct real *real);
 bool operator_finds_health(void *context, uint64_t since);
 /* For a node that waits for the founding mark. */
 void operator_set_mark(const struct real_node *node);
+/* Does nothing before the workload has ended. */
+void operator_accept_losses(struct real *real);
 /* After the faults, while a move or a hint waits. */
 void operator_note_waiting(struct real *real);
 /* For a node that is down and has `gives_up` set. */

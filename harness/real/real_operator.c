@@ -294,6 +294,17 @@ static void accept_loss(struct real *real, struct real_node *node) {
     tool_start(real, &real->loss_tool, &command);
 }
 
+/* The last visit needs this too, in a run that does not wait for convergence. */
+void operator_accept_losses(struct real *real) {
+    if (instant_before(real_world_now(real), real->run->workload_end) ||
+        injector_awaits_volume(real->run->injector))
+        return;
+    for (uint32_t i = 0; i < real->scenario->cluster.node_count; i++) {
+        if (real->nodes[i].report.losses > 0)
+            accept_loss(real, &real->nodes[i]);
+    }
+}
+
 void operator_set_mark(const struct real_node *node) {
     struct real *real = node->real;
     struct command_line command;
@@ -311,8 +322,6 @@ void operator_note_waiting(struct real *real) {
     struct instant now = real_world_now(real);
     for (uint32_t i = 0; i < real->scenario->cluster.node_count; i++) {
         struct real_node *node = &real->nodes[i];
-        if (node->report.losses > 0 && !injector_awaits_volume(real->run->injector))
-            accept_loss(real, node);
         if (node->report.lost_ranges == 0 || node->was_told_to_stop)
             node->lost_keys_since = now;
         if (!instant_reached(

@@ -89,6 +89,7 @@ static void tend(struct real *real, uint64_t now) {
     real->next_tending = now + TEND_EVERY;
     tend_nodes(real);
     operator_tend(real);
+    operator_accept_losses(real);
     backups_tend(real);
     watch_machine(real, now);
 }
