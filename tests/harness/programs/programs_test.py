@@ -50,7 +50,8 @@ class Verdicts(ProgramTest):
                         f"expect: {{figures: [{{figure: {figure}, at_most: 0}}]}}", "no samples")
 
     def test_objectives_count_its_commands(self):
-        program = shell("db SET a 1 || true; db -r 3 GET a")
+        # A failure that lasts longer than the program's pauses counts as several.
+        program = shell("sleep 0.2; db SET a 1 || true; db -r 3 GET a")
         text = f"{{{LOST}, clients: [{{name: app, start: 50ms}}], "
         self.expect("passed", program, text + "expect: {objectives: [{at_least: 75%}]}}")
         result = self.expect("failed", program, text + "expect: {objectives: [{at_least: 76%}]}}")
