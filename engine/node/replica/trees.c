@@ -3,6 +3,7 @@
 #include "engine/data/merkle.h"
 #include "engine/node/core/core.h"
 #include "engine/node/replica/replica_state.h"
+#include "engine/store/store_subtotals.h"
 
 uint16_t partition_of_tree(uint32_t tree) {
     return (uint16_t)(tree & ((1u << TREE_PARTITION_BITS) - 1));
@@ -23,6 +24,10 @@ static uint32_t page_of_tree(const struct node *node, uint32_t tree) {
 
 const uint64_t *tree_leaves(const struct node *node, uint32_t tree) {
     return store_tally_digests(node->store, page_of_tree(node, tree));
+}
+
+uint64_t tree_root(const struct node *node, uint32_t tree) {
+    return store_page_digest(node->store, page_of_tree(node, tree));
 }
 
 bool trees_are_empty(const struct node *node) {

@@ -19,6 +19,8 @@ uint16_t partition_of_tree(uint32_t tree);
 bool tree_is_valid(const struct node *node, uint32_t tree);
 /* Null when all are 0. */
 const uint64_t *tree_leaves(const struct node *node, uint32_t tree);
+/* The merkle_root() of those leaves, which the store keeps up to date. */
+uint64_t tree_root(const struct node *node, uint32_t tree);
 /* True when this node holds no object, not even a tombstone. */
 bool trees_are_empty(const struct node *node);
 /* Whether leaves have so many keys that it pays to wait, if that may spare reading one. */
