@@ -54,7 +54,8 @@ bool text_parse_u64(struct bytes text, uint64_t *value) {
     uint64_t sum = 0;
     for (size_t i = 0; i < text.size; i++) {
         uint8_t digit = (uint8_t)(text.data[i] - '0');
-        if (digit > 9 || sum > (UINT64_MAX - digit) / 10)
+        /* Nineteen digits always fit. */
+        if (digit > 9 || (i == DECIMAL_DIGITS_MAX - 1 && sum > (UINT64_MAX - digit) / 10))
             return false;
         sum = sum * 10 + digit;
     }

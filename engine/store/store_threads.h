@@ -14,7 +14,7 @@
  * bytes of the slice before. A store that closes, or merges around damage, does the slice
  * itself. */
 void store_merge_in_jobs(struct store *store);
-/* The part of the figure `worked_bytes` that no step has done. */
-uint64_t store_bytes_worked_in_jobs(const struct store *store);
+/* The part of the figure `worked_bytes` that no job has done. */
+uint64_t store_bytes_worked_in_steps(const struct store *store);
 
 #endif

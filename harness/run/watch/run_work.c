@@ -104,11 +104,8 @@ static void judge(struct run *run, uint32_t host, struct work_done work, struct 
 
 void run_skip_work(struct run *run, uint32_t host) {
     const struct store *store = node_store(run->nodes[host].node);
-    struct store_figures stored;
-    store_figures(store, &stored);
     run->work[host].done = (struct work_done){
-        store_entries_touched(store), stored.worked_bytes - store_bytes_worked_in_jobs(store),
-        bytes_logged(store)};
+        store_entries_touched(store), store_bytes_worked_in_steps(store), bytes_logged(store)};
 }
 
 void run_charge_step(struct run *run, const struct watched_step *step) {
