@@ -242,7 +242,7 @@ enum peer_status merge_objects(struct node *node, struct merge *merge) {
     if (may_outvote(node, merge))
         set_aside_if_outvoted(node, merge->write->key, &local, merge->received);
     if (!is_replacement(node, merge, &local) || lacks_own_write(node, merge)) {
-        merge->wait = find_wait(node, merge, &local);
+        merge->wait = (uint8_t)find_wait(node, merge, &local);
         return merge->wait != MERGE_GOES_ON ? PEER_BUSY : join_objects(node, merge, &local);
     }
     merge->changed = true;
