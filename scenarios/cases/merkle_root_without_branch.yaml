@@ -3,9 +3,13 @@
 # Made by dunlin-sim shrink from scenarios/merkle_alone.yaml, seed 14. It failed by convergence:
 # the cluster did not converge within 60.000 s after the last fault: k7: n4 holds the same, n3
 # holds something else, n1 holds something else
-# proof: engine/data/merkle.c
-# - for (size_t leaf = 0; leaves != NULL && leaf < MERKLE_LEAVES; leaf++)
+# proof: engine/node/replica/trees.c
+# - return store_page_digest(node->store, page_of_tree(node, tree));
+# + const uint64_t *leaves = tree_leaves(node, tree);
+# + uint64_t root = 0;
 # + for (size_t leaf = 0; leaves != NULL && leaf < MERKLE_LEAVES - 16; leaf++)
+# +     root ^= leaves[leaf];
+# + return root;
 name: merkle_root_without_branch
 duration: 250400us
 converge_within: 60s
