@@ -52,6 +52,7 @@ struct disk {
     /* It was emptied, has no founding mark, and its node has met only nodes with such disks. */
     bool lacks_past;
     bool is_warned; /* a member has named a newer map, and the node knows of its loss */
+    bool has_served_astray;
     uint64_t started_at, saved_map, lost_map;
     LIST_OF(struct faulty_start) faulty;
 };
@@ -485,6 +486,15 @@ bool truth_had_old_map(const struct history *history, struct node_set founders, 
 bool truth_is_astray(const struct history *history, uint32_t node) {
     const struct disk *disk = disk_of(history, node);
     return lacks_map(disk) && !disk->is_warned;
+}
+
+void truth_note_serving(struct history *history, uint32_t node, uint64_t map) {
+    struct disk *disk = disk_of(history, node);
+    disk->has_served_astray |= map < disk->lost_map && (disk->is_old_copy || !disk->lacks_past);
+}
+
+bool truth_has_served_astray(const struct history *history, uint32_t node) {
+    return disk_of(history, node)->has_served_astray;
 }
 
 bool truth_was_rolled_back(const struct history *history, uint32_t node) {

@@ -147,6 +147,10 @@ bool truth_had_old_map(const struct history *history, struct node_set founders, 
 struct node_set truth_founding_replicas(const struct history *history, uint32_t key);
 /* Whether the node has lost a map, and may take writes by an older one now. */
 bool truth_is_astray(const struct history *history, uint32_t node);
+/* After a step of a node that takes clients, and goes by this map. */
+void truth_note_serving(struct history *history, uint32_t node, uint64_t map);
+/* Whether it has ever done so by an older map than it had saved, on a disk that was not empty. */
+bool truth_has_served_astray(const struct history *history, uint32_t node);
 /* Whether the node's disk was last replaced by an old copy, and not by an empty or restored one. */
 bool truth_was_rolled_back(const struct history *history, uint32_t node);
 /* Whether that copy is of another directory than the disk that it has replaced. */

@@ -1,6 +1,7 @@
 /* A report of lost data and its cause come together (the oracle `margins`):
  *
- *     a node reports a loss                 W replicas of that keyspace lacked data at one time
+ *     a node reports a loss                 W replicas of that keyspace lacked data at one time,
+ *                                           or the node has served by a map that its old disk had
  *     W replicas lose their disks at once   a node reports it, even if no write was lost
  *     all volumes that left at once return  linearizable keyspaces report nothing any more
  *
@@ -40,6 +41,20 @@ void run_forget_losses(struct run *run) {
     LIST_DEINIT(&run->losses->former);
 }
 
+/* Whether most of the replicas in some data centre are among these. */
+static bool fills_centre(const struct history *history, struct node_set replicas,
+                         struct node_set nodes) {
+    const struct scenario_node *all = history->scenario->cluster.nodes;
+    for (uint32_t node = 0; node_set_next(nodes, &node); node++) {
+        struct node_set there = {0};
+        for (uint32_t other = 0; node_set_next(replicas, &other); other++)
+            node_set_put(&there, other, strcmp(all[node].datacentre, all[other].datacentre) == 0);
+        if (node_set_count(node_set_common(there, nodes)) >= most_of(node_set_count(there)))
+            return true;
+    }
+    return false;
+}
+
 /* By docs/disks.md. A member that is given up counts as a lost disk. */
 static bool is_cause(const struct history *history, struct node_set replicas,
                      const struct keyspace_config *keyspace, struct node_set lacking) {
@@ -49,8 +64,9 @@ static bool is_cause(const struct history *history, struct node_set replicas,
     if (keyspace->w_place != QUORUM_ANYWHERE && truth_has_ballots(&history->truth))
         w = min_u32(w, most);
     lacking = node_set_union(lacking, truth_given_up(history));
-    return node_set_count(node_set_common(replicas, lacking)) >=
-           min_u32(max_u32(w, 2), node_set_count(replicas));
+    lacking = node_set_common(replicas, lacking);
+    return node_set_count(lacking) >= min_u32(max_u32(w, 2), node_set_count(replicas)) &&
+           (keyspace->w_place != QUORUM_LOCAL || fills_centre(history, replicas, lacking));
 }
 
 /* --- who lacks data --------------------------------------------------------------------------- */
@@ -266,6 +282,8 @@ void run_check_loss_causes(struct run *run, uint32_t host) {
     note_lacking(run);
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
         uint32_t lost = loss_of_member(node, node->self, (uint16_t)partition).lost;
+        if (lost != 0 && truth_has_served_astray(run->history, host))
+            lost &= ~replica_holes(node)->of[partition].open[HOLE_DIVERGED];
         for (uint32_t i = 0; lost != 0 && i < node->keyspace_count; i++) {
             const struct keyspace *keyspace = &node->keyspaces[i];
             if ((lost >> i & 1) == 0)

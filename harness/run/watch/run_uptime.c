@@ -130,6 +130,7 @@ void run_watch_uptime(struct run *run, const struct watched_step *step) {
     if (!serves)
         return;
     node_set_add(&run->history->nodes_opened, host);
+    truth_note_serving(run->history, host, record->map);
     note_state(&record->whole_since,
                trust_count_to_sync(replica_trust(node)) + replica_holes(node)->count == 0, now);
     bool has_hole = replica_holes(node)->count > 0 && truth_data_lost_at(run->history, host) != 0;
