@@ -349,6 +349,7 @@
     X(RIVAL_INCARNATION_HEARD, "gossip tells of a later incarnation of the node itself")           \
     X(OLD_DISK_NOTICED, "a peer remembers more of a node than its disk does")                      \
     X(ROLLBACK_NOTICED, "a snapshot or a backup learns that it lacks later writes")                \
+    X(DIVERGENCE_REPORTED, "such a disk has taken writes by an old map, and reports a loss")       \
     X(WRITE_FLOOR_KNOWN, "a node learns how new its writes must be; not synced yet")               \
     X(PAUSE_NOTICED, "a node notices that it stood still")                                         \
     X(NODE_GIVES_UP, "a node halts, because it cannot go on")                                      \

@@ -54,6 +54,7 @@ enum peer_field {
     X(32, NUMBER, version_founded, PROTOCOL_DEFAULTS)                                              \
     X(33, NUMBER, keyspaces, PROTOCOL_DEFAULTS)                                                    \
     X(34, NUMBER, lacks_mark, PROTOCOL_DEFAULTS)                                                   \
+    X(35, NUMBER, doubts_map, PROTOCOL_DEFAULTS)                                                   \
     X(40, NUMBER, ballot, PEER_PROTOCOL_OLDEST)                                                    \
     X(41, NUMBER, held, PEER_PROTOCOL_OLDEST)                                                      \
     X(50, NUMBER, readiness, PEER_PROTOCOL_OLDEST)                                                 \
@@ -69,7 +70,7 @@ enum peer_field {
 /* Such a field may be sent before the cluster has its version, because it does no harm that an
  * older program skips it. */
 static inline bool peer_tag_is_ignorable(uint32_t tag) {
-    return tag == 22 || tag == 33 || tag == 34;
+    return tag == 22 || tag == 33 || tag == 34 || tag == 35;
 }
 
 enum {

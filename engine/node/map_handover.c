@@ -4,6 +4,7 @@
 #include "engine/cluster/agreement/agreement_message.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
+#include "engine/node/opening.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/reshape.h"
 #include "engine/node/shape/shape.h"
@@ -76,6 +77,9 @@ void map_handover_take(struct node *node, const struct node_link *link,
                           bytes_of_text(why));
         return;
     }
-    if (shape_take_told(node, link->map_offer.sender, message->payload))
-        reshape_settle(node);
+    if (!shape_take_told(node, link->map_offer.sender, message->payload))
+        return;
+    reshape_settle(node);
+    if (newer_members_are_awaited(node))
+        opening_begin(node);
 }

@@ -43,9 +43,21 @@ void opening_begin(struct node *node) {
                   instant_after(node->now, patience));
 }
 
+/* Until now the node could not know that it had heard all members. */
+static void resume_conclusions(struct node *node) {
+    gate_look(node);
+    voting_refresh(node);
+    loss_note_news(node);
+    module_wake(node, MODULE_SHAPE);
+}
+
 bool opening_ends(struct node *node) {
     struct deadline *timer = &node->lifecycle->opening_timer;
     if (node->takes_clients)
+        return false;
+    if (newer_members_end_wait(node))
+        resume_conclusions(node);
+    if (newer_members_are_awaited(node))
         return false;
     bool is_late = timer->position == 0;
     if (!is_late && !has_met_its_peers(node))

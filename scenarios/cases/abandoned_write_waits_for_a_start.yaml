@@ -10,6 +10,7 @@ converge_within: 201s
 cluster:
   checks_strict: false
   nodes: 2
+  reconnect_after: 10ms
   node_settings:
     - {nodes: all, rack: r1}
     - {nodes: n2, rack: r2}

@@ -10,6 +10,7 @@ converge_within: 576s
 cluster:
   checks_strict: false
   nodes: 4
+  reconnect_after: 1ms
   keyspace: {linearizable: true, n: 3, atomicity: best_effort}
   keyspaces:
     - {name: second, prefix: "pg:1", linearizable: true, n: 2}

@@ -13,6 +13,7 @@ converge_within: 60s
 cluster:
   clock_bound: 0
   nodes: 3
+  reconnect_after: 1ms
   store: {sync: never, log_allocate: false}
   keyspace: {dw: 0}
   partitions: 64

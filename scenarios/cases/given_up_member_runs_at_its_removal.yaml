@@ -9,6 +9,7 @@ converge_within: 402s
 seed_offset: 235899
 cluster:
   nodes: 3
+  reconnect_after: 10ms
   keyspace: {n: 3, r: 1, w: 3, dw: 3, pr: 0, pw: 0, sloppy: false, strict: false}
   partitions: 8
   vnodes: 1

@@ -9,6 +9,7 @@ converge_within: 6m
 seed_offset: 900566
 cluster:
   nodes: 3
+  reconnect_after: 1ms
   keyspace: {n: 3, r: 1, w: 1, dw: 0}
   hedge_after: 10ms
   gossip_interval: 200ms

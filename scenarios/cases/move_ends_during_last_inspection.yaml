@@ -25,7 +25,7 @@ cluster:
   gossip_interval: 120ms
   suspect_after: 230ms
   dead_after: 650ms
-  reconnect_after: 570ms
+  reconnect_after: 10ms
   handoff_interval: 3s
   anti_entropy_interval: 0
   read_repair: false

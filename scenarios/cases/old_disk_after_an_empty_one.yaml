@@ -16,7 +16,7 @@ cluster:
   gossip_interval: 58ms
   suspect_after: 620ms
   dead_after: 2800ms
-  reconnect_after: 230ms
+  reconnect_after: 10ms
   hedge_after: 13ms
   handoff_interval: 2100ms
   anti_entropy_interval: 380ms

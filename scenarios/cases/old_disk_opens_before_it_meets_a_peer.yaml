@@ -13,6 +13,7 @@ seed_offset: 267186
 cluster:
   checks_strict: false
   nodes: 3
+  reconnect_after: 10ms
   keyspace: {n: 3, r: 1, w: 3, dw: 0, pr: 0, pw: 2, sloppy: false, strict: true, siblings: winner}
   partitions: 1
   vnodes: 1

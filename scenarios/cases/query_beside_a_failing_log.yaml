@@ -10,6 +10,7 @@ cluster:
   checks_strict: false
   clock_bound: 0
   nodes: 3
+  reconnect_after: 10ms
   keyspace: {n: 1, r: 1, w: 1, dw: 0, pr: 0, pw: 0, sloppy: false, strict: true}
   keyspaces:
     - name: second

@@ -19,7 +19,7 @@ cluster:
   gossip_interval: 160ms
   suspect_after: 630ms
   dead_after: 1s
-  reconnect_after: 67ms
+  reconnect_after: 10ms
   handoff_interval: 2200ms
   anti_entropy_interval: 3700ms
   read_repair: true

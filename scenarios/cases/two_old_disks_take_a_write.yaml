@@ -53,4 +53,4 @@ reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}
   - {figure: restarts, at_least: 1}
-seed_offset: 2
+seed_offset: 3

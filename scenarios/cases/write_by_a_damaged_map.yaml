@@ -16,7 +16,7 @@ cluster:
   gossip_interval: 59ms
   suspect_after: 235ms
   dead_after: 561ms
-  reconnect_after: 55ms
+  reconnect_after: 10ms
   handoff_interval: 141ms
   anti_entropy_interval: 346ms
   read_repair: true

@@ -76,7 +76,7 @@ enum { NODE_KEY_BYTES_MAX = 32768 };
       "how long after the suspicion it counts as dead")                                            \
     X(timing, reconnect_after, SETTING_DURATION(1), reconnect_after, "200ms",                      \
       "pause before a lost link is dialled again; to a dead member it doubles, up to twice "       \
-      "`suspect_after`")                                                                           \
+      "`suspect_after`. A start may [wait](disk_details.md#snapshots) three times as long")        \
     X(timing, handoff_interval, SETTING_DURATION(0), handoff_interval, "5s",                       \
       "how often hints are looked through for delivery; 0: they are kept, never delivered")        \
     X(timing, anti_entropy_interval, SETTING_DURATION(0), anti_entropy_interval, "30s",            \

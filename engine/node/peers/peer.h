@@ -6,7 +6,8 @@
  *       +------------------ closed, refused, silent ---------------------+
  *
  * A member is dialled again after reconnect_after. While it is dead, the pause doubles up to twice
- * suspect_after; a dial from it, news of it by gossip, or a reload ends that.
+ * suspect_after; a dial from it, news of it by gossip, or a reload ends that. In a cluster that has
+ * changed, a few members dial it more often (newer_members.h).
  *
  * Requests go out on the dialled link, replies come back on it. When a link comes or goes, the
  * rooms above have something to do: they ask for it.

@@ -10,6 +10,7 @@
  *     introduction.h    which process of which cluster is at the other end
  *     dial_back.h       whether it is the one at the member's address
  *     peer_input.h      the messages that a peer's link brings
+ *     newer_members.h   whether members may exist of which the disk knows nothing
  *     write_floor.h     how new a write must be, as members tell each other
  *     gate.h            whether this node has met enough members to serve
  *     clock_skew.h      how far their clocks are apart
@@ -23,6 +24,7 @@
 #include "engine/base/list.h"
 #include "engine/node/peers/gate.h"
 #include "engine/node/peers/greeting.h"
+#include "engine/node/peers/newer_members.h"
 #include "engine/node/peers/pace.h"
 #include "engine/node/peers/peer.h"
 #include "engine/node/peers/peer_input.h"
@@ -33,6 +35,7 @@
 struct peers {
     struct link_table links;
     struct unknown_peers unknown;
+    struct newer_members newer;
     struct peer_secrets secrets;
     struct protocol_range protocol;
     struct settings_match settings_match;

@@ -43,7 +43,7 @@ bool write_floor_has_heard_all(const struct node *node) {
         if (write_floor_is_awaited(node, member))
             return false;
     }
-    return true;
+    return !newer_members_are_awaited(node);
 }
 
 void write_floor_forget_all(struct node *node) {

@@ -56,6 +56,8 @@ static enum replica_obstacle to_raise_watermark(const struct node *node, uint16_
         return OBSTACLE_OUT_OF_SYNC;
     if (holes_in(&node->replica->loss.holes, partition) != 0)
         return OBSTACLE_HOLE;
+    if (newer_members_are_awaited(node))
+        return OBSTACLE_UNHEARD_REPLICAS;
     return recount_is_wanted(&node->replica->recount, partition) ? OBSTACLE_WRONG_TREE
                                                                  : OBSTACLE_NONE;
 }

@@ -104,7 +104,8 @@ static void agree(struct node *node) {
             *own = cluster_id_after_meeting(own, said);
     }
     uint32_t first = members_at(node, 0);
-    if (cluster_id_is_settled(own))
+    /* A new identity would refuse the members that have joined since a backup. */
+    if (cluster_id_is_settled(own) || newer_members_are_awaited(node))
         return;
     /* The volume of an empty member may yet return, and a new identity would refuse it. */
     if (is_restored_in_part(node))

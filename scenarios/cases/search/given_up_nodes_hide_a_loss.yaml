@@ -1,10 +1,10 @@
 # Two nodes are given up, and the other three lose their manifests. The two must not count as
 # intact, or no loss is reported.
 # proof: engine/node/replica/loss/holes.c
-# - (counted & ~places) < min_u32(bits_count(counted),
-# + (kept & ~places) < min_u32(bits_count(replicas),
+# - bits_count(lacking) < min_u32(bits_count(counted),
+# + bits_count(kept & ~places) < min_u32(bits_count(replicas),
 name: given_up_nodes_hide_a_loss
-seed_offset: 130254
+seed_offset: 130256
 duration: 6123433221ns
 converge_within: 654s
 cluster:

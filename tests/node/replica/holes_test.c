@@ -75,6 +75,50 @@ static void a_hole_closes_only_by_its_quorum_or_by_the_operator(void **state) {
     buffer_deinit(&whole);
 }
 
+static void local_quorums_are_lost_only_within_a_data_centre(void **state) {
+    (void)state;
+    enum { EAST = 007, WEST = 070 };
+    struct buffer damaged = {0}, whole = {0};
+    struct statement said[] = {statement_of_peer(true, &damaged), statement_of_peer(false, &whole)};
+    for (uint32_t intact = 0; intact <= (EAST | WEST); intact += 2) {
+        struct holes holes = holes_of(SELF, true);
+        struct partition_view view = {.keyspaces = {{{{EAST | WEST, 2, true}}, .is_replica = true}},
+                                      .centres = {EAST, EAST, EAST, WEST, WEST, WEST},
+                                      .is_compared = true};
+        for (uint32_t place = 1; place < N_MAX; place++)
+            view.peers[place] = &said[intact >> place & 1];
+        (void)holes_review(&holes, &view);
+        assert_int_equal(holes.reported,
+                         bits_count(intact & EAST) < 2 || bits_count(intact & WEST) < 2);
+        holes_deinit(&holes);
+    }
+    buffer_deinit(&damaged);
+    buffer_deinit(&whole);
+}
+
+static void writes_by_an_old_map_stay_reported_on_a_node_that_is_no_replica(void **state) {
+    (void)state;
+    const struct partition_view view = {.is_compared = true, .has_newest_map = true};
+    struct holes holes = holes_of(SELF, false), restarted;
+    struct buffer record = {0};
+    assert_false(holes_diverge(&holes));
+    holes.of[0].astray = 1;
+    assert_true(holes_diverge(&holes));
+    holes_encode(&holes, &record);
+    holes_init(&restarted, 1);
+    holes_take_keyspaces(&restarted, &(struct key_scope){0}, 1);
+    struct reader reader = reader_of(buffer_bytes(&record));
+    holes_decode(&restarted, SELF, &reader);
+    assert_false(reader.failed);
+    assert_false(holes_review(&restarted, &view));
+    assert_int_equal(restarted.reported, 1);
+    holes_accept(&restarted, 0, ~0U);
+    assert_int_equal(restarted.open, 0);
+    holes_deinit(&holes);
+    holes_deinit(&restarted);
+    buffer_deinit(&record);
+}
+
 static void keys_keep_their_hole_when_a_restart_brings_other_keyspaces(void **state) {
     (void)state;
     struct key_scope before[] = {{.prefix = bytes_of_text("a")}, {.prefix = {0}}};
@@ -151,6 +195,8 @@ static void a_member_keeps_a_bounded_number_of_notes(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_hole_closes_only_by_its_quorum_or_by_the_operator),
+        cmocka_unit_test(local_quorums_are_lost_only_within_a_data_centre),
+        cmocka_unit_test(writes_by_an_old_map_stay_reported_on_a_node_that_is_no_replica),
         cmocka_unit_test(keys_keep_their_hole_when_a_restart_brings_other_keyspaces),
         cmocka_unit_test(a_hole_outlasts_a_map_that_may_be_old),
         cmocka_unit_test(notes_about_a_removed_member_void_no_session),

@@ -58,6 +58,7 @@ static void update(struct holes *holes, uint16_t partition, struct hole next) {
     holes->reported = holes->reported - (hole->reported != 0) + (next.reported != 0);
     holes->is_unsaved |= hole->open[HOLE_OF_DIRECTORY] != next.open[HOLE_OF_DIRECTORY] ||
                          hole->open[HOLE_WHOLE] != next.open[HOLE_WHOLE] ||
+                         hole->open[HOLE_DIVERGED] != next.open[HOLE_DIVERGED] ||
                          hole->reported != next.reported;
     holes->changes += memcmp(hole, &next, sizeof next) != 0;
     *hole = next;
@@ -73,6 +74,13 @@ static uint32_t first_covering(const struct key_scope *scopes, uint32_t count,
     return i;
 }
 
+static uint32_t heirs_of(const uint32_t *heirs, uint32_t keyspaces) {
+    uint32_t all = 0;
+    for (uint32_t i = 0; i < HOLES_KEYSPACES_MAX; i++)
+        all |= (keyspaces >> i & 1) != 0 ? heirs[i] : 0;
+    return all;
+}
+
 void holes_take_keyspaces(struct holes *holes, const struct key_scope *keyspaces, uint32_t count) {
     uint32_t heirs[HOLES_KEYSPACES_MAX] = {0}; /* for each former keyspace, those with its keys */
     CHECK(count > 0 && count <= HOLES_KEYSPACES_MAX);
@@ -84,11 +92,10 @@ void holes_take_keyspaces(struct holes *holes, const struct key_scope *keyspaces
         is_same &= heirs[i] == 1U << i;
     }
     for (uint32_t partition = 0; !is_same && partition < holes->partition_count; partition++) {
-        struct hole next = {0};
-        for (uint32_t kind = 0; kind < HOLE_KINDS; kind++) {
-            for (uint32_t i = 0; i < holes->keyspace_count; i++)
-                next.open[kind] |= (holes->of[partition].open[kind] >> i & 1) != 0 ? heirs[i] : 0;
-        }
+        const struct hole *hole = &holes->of[partition];
+        struct hole next = {.astray = heirs_of(heirs, hole->astray)};
+        for (uint32_t kind = 0; kind < HOLE_KINDS; kind++)
+            next.open[kind] = heirs_of(heirs, hole->open[kind]);
         update(holes, (uint16_t)partition, next);
     }
     if (!is_same)
@@ -151,6 +158,19 @@ void holes_roll_back(struct holes *holes, uint64_t id) {
     renew_note(holes);
     directories_take_own(&holes->directories, holes->directories.self, id);
     holes_miss_original(holes);
+}
+
+bool holes_diverge(struct holes *holes) {
+    bool opens_any = false;
+    for (uint32_t i = 0; i < holes->partition_count; i++) {
+        uint32_t astray = holes->of[i].astray;
+        if (astray == 0)
+            continue;
+        holes->of[i].astray = 0;
+        holes_open(holes, (uint16_t)i, HOLE_DIVERGED, astray);
+        opens_any = true;
+    }
+    return opens_any;
 }
 
 /* A directory that has never been the one of record cannot go by what another has claimed. One that
@@ -298,6 +318,15 @@ void holes_note_session(struct holes *holes, const struct partition_view *view, 
     }
 }
 
+static bool fills_centre(const struct partition_view *view, uint32_t replicas, uint32_t lacking) {
+    for (uint32_t place = 0; place < RING_LIST_MAX; place++) {
+        uint32_t there = view->centres[place] & replicas;
+        if (bits_count(there & lacking) * 2 > bits_count(there))
+            return true;
+    }
+    return false;
+}
+
 /* Whether every write quorum has one of these places. With w = 1 that never holds after a loss, and
  * whoever chose it has accepted what one disk may take. A member that is given up is one more lost
  * disk, which the operator accepts only by force, or by giving up all replicas. */
@@ -305,9 +334,12 @@ static bool meets_quorums(const struct partition_view *view, uint32_t keyspace, 
     for (uint32_t i = 0; i < 2; i++) {
         uint32_t replicas = view->keyspaces[keyspace].sides[i].replicas;
         uint32_t w = view->keyspaces[keyspace].sides[i].w, kept = replicas & ~view->given_up;
-        uint32_t counted = view->is_forced ? kept : replicas;
+        uint32_t counted = view->is_forced ? kept : replicas, lacking = counted & ~places;
         if (kept == 0 ? replicas != 0
-                      : bits_count(counted & ~places) < min_u32(bits_count(counted), max_u32(w, 2)))
+                      : bits_count(lacking) < min_u32(bits_count(counted), max_u32(w, 2)))
+            return true;
+        if (kept != 0 && view->keyspaces[keyspace].sides[i].is_local &&
+            !fills_centre(view, counted, lacking))
             return true;
     }
     return false;
@@ -347,7 +379,8 @@ static enum progress progress_of(struct holes *holes, const struct partition_vie
     bool is_of_directory =
         (holes->of[view->partition].open[HOLE_OF_DIRECTORY] >> keyspace & 1) != 0;
     bool must_be_known = view->keyspaces[keyspace].has_votes && is_of_directory;
-    if (!meets_quorums(view, keyspace, must_be_known ? hopeful : hopeful | intact))
+    bool has_diverged = (holes->of[view->partition].open[HOLE_DIVERGED] >> keyspace & 1) != 0;
+    if (has_diverged || !meets_quorums(view, keyspace, must_be_known ? hopeful : hopeful | intact))
         return NEEDS_OPERATOR;
     if (!meets_quorums(view, keyspace, intact))
         return NEEDS_SESSIONS;
@@ -374,6 +407,7 @@ static void follow_placement(struct holes *holes, const struct partition_view *v
         if (view->keyspaces[i].is_only_copy)
             next.open[HOLE_IN_QUARANTINE] &= ~(1U << i);
     }
+    next.dormant &= ~next.open[HOLE_DIVERGED];
     if (view->has_newest_map)
         close_in(&next, next.dormant);
     update(holes, view->partition, next);
@@ -394,7 +428,7 @@ bool holes_review(struct holes *holes, const struct partition_view *view) {
     next.hopeless = 0;
     for (uint32_t i = 0; i < holes->keyspace_count; i++) {
         const struct keyspace_replicas *keyspace = &view->keyspaces[i];
-        if (!keyspace->is_replica)
+        if (!keyspace->is_replica && (open >> i & 1) == 0)
             continue;
         enum progress progress = (open >> i & 1) == 0 ? IS_FILLED : progress_of(holes, view, i);
         next.hopeless |= (uint32_t)(progress == NEEDS_OPERATOR) << i;

@@ -18,6 +18,7 @@
  *    A sole other replica may be outdated without knowing it, so a third member must be heard.
  * 4. In other keyspaces, a replica that has compared with the missed directory counts as intact.
  * 5. A loss is reported exactly while rule 3 cannot be met. Only the operator waives that.
+ * 6. An old disk that has taken writes by an old map has holes that no replica can close.
  *
  * This module knows no node, store or clock. loss.h tells it what happens, and
  * tests/node/replica/loss_histories_test.c runs it through every history of a small cluster.
@@ -40,6 +41,7 @@ enum hole_kind {
     HOLE_OF_DIRECTORY,  /* what the directories with `is_missed` have acknowledged */
     HOLE_WHOLE,         /* any key of the partition */
     HOLE_IN_QUARANTINE, /* The store knows the ranges, also after a restart. */
+    HOLE_DIVERGED,      /* divergence.h */
     HOLE_KINDS,
 };
 
@@ -51,6 +53,7 @@ struct hole {
     uint32_t hopeless; /* By what the other replicas say, they cannot close the hole. */
     /* The hole was still hopeless after the node had fetched all that the replicas have. */
     uint32_t reported;
+    uint32_t astray; /* No hole: this process may have taken writes here by an old map. */
 };
 
 struct holes {
@@ -86,6 +89,7 @@ struct keyspace_replicas {
     /* Each acknowledged write is on `w` of each side. The joint phase has a second side. */
     struct {
         uint32_t replicas, w;
+        bool is_local; /* Each is also on most of the replicas of one data centre. */
     } sides[2];
     bool is_replica;      /* this node, now or after the move */
     bool is_next;         /* only after the move */
@@ -99,6 +103,7 @@ struct partition_view {
     uint16_t partition;
     struct keyspace_replicas keyspaces[HOLES_KEYSPACES_MAX];
     const struct statement *peers[RING_LIST_MAX]; /* the latest of each other replica, or null */
+    uint32_t centres[RING_LIST_MAX];              /* the places in the data centre of each place */
     uint32_t given_up;
     bool is_forced; /* The operator has given those up by force, and so accepted any loss. */
     struct bytes quarantined; /* this node's leaves */
@@ -111,16 +116,20 @@ void holes_init(struct holes *holes, uint32_t partition_count);
 void holes_deinit(struct holes *holes);
 void holes_check(const struct holes *holes);
 
+/* Keyspaces in which any key of the partition may be lacking. */
+static inline uint32_t hole_whole_keyspaces(const struct hole *hole) {
+    return hole->open[HOLE_OF_DIRECTORY] | hole->open[HOLE_WHOLE] | hole->open[HOLE_DIVERGED];
+}
 /* Keyspaces that have a hole in the partition, dormant or not. */
 static inline uint32_t hole_keyspaces(const struct hole *hole) {
-    return hole->open[HOLE_OF_DIRECTORY] | hole->open[HOLE_WHOLE] | hole->open[HOLE_IN_QUARANTINE];
+    return hole_whole_keyspaces(hole) | hole->open[HOLE_IN_QUARANTINE];
 }
 static inline uint32_t holes_in(const struct holes *holes, uint16_t partition) {
     const struct hole *hole = &holes->of[partition];
     return holes->count == 0 ? 0 : hole_keyspaces(hole) & ~hole->dormant;
 }
 static inline bool hole_is_whole(const struct hole *hole, uint32_t keyspace) {
-    return ((hole->open[HOLE_OF_DIRECTORY] | hole->open[HOLE_WHOLE]) >> keyspace & 1) != 0;
+    return (hole_whole_keyspaces(hole) >> keyspace & 1) != 0;
 }
 
 /* --- what happens (holes.c) */
@@ -139,6 +148,8 @@ void holes_begin_restored(struct holes *holes, uint64_t id);
 void holes_miss_original(struct holes *holes);
 /* The directory is an earlier state of itself. It becomes directory `id`, and misses the later. */
 void holes_roll_back(struct holes *holes, uint64_t id);
+/* Rule 6, wherever `astray` is set. False when that is nowhere. */
+bool holes_diverge(struct holes *holes);
 /* Merges the notes. True when they tell of another directory of this node, so that no session so
  * far counts. All writes to the keyspaces in `by_consensus` need votes. */
 MUST_USE bool holes_hear(struct holes *holes, const struct statement *told, uint32_t by_consensus);

@@ -4,7 +4,7 @@
 #include "engine/node/replica/loss/holes.h"
 
 enum { IS_DURABLE = 1, IS_DAMAGED = 2 };     /* of a statement */
-enum { WAS_CONFIRMED = 1, IS_RESTORED = 2 }; /* of the record; 8 is taken */
+enum { WAS_CONFIRMED = 1, IS_RESTORED = 2, HAS_DIVERGED = 16 }; /* of the record; 8 is taken */
 enum { DOUBTS_MAP = 4 };                     /* of both */
 
 void holes_list(const struct holes *holes, uint32_t keyspaces, struct own_damage damage,
@@ -12,7 +12,7 @@ void holes_list(const struct holes *holes, uint32_t keyspaces, struct own_damage
     for (uint32_t i = 0; holes->count > 0 && i < holes->partition_count; i++) {
         const struct hole *hole = &holes->of[i];
         uint32_t open = holes_in(holes, (uint16_t)i) & keyspaces;
-        if ((open & (hole->open[HOLE_OF_DIRECTORY] | hole->open[HOLE_WHOLE])) != 0)
+        if ((open & hole_whole_keyspaces(hole)) != 0)
             leaf_ranges_add(leaves, leaf_range_of_partition(i));
         else if (open != 0)
             leaf_ranges_add_within(leaves, damage.quarantined, leaf_range_of_partition(i));
@@ -99,24 +99,31 @@ struct bytes statement_leaves(const struct statement *told, struct key_scope key
 
 /* --- the record ------------------------------------------------------------------------------- */
 
-/* Each keyspace has a bitmap for each kind of hole. Reports take the place of quarantines. */
+/* Each keyspace has a bitmap for each kind of hole. Reports take the place of quarantines. The last
+ * kind needs cluster version 14, so only a record with HAS_DIVERGED has it. */
 enum { OF_REPORTS = HOLE_IN_QUARANTINE };
 
 static uint32_t stored_keyspaces(const struct hole *hole, uint32_t kind) {
     return kind == OF_REPORTS ? hole->reported : hole->open[kind];
 }
 
+static uint32_t kinds_with(uint8_t flags) {
+    return (flags & HAS_DIVERGED) != 0 ? HOLE_KINDS : HOLE_DIVERGED;
+}
+
 void holes_encode(const struct holes *holes, struct buffer *to) {
     uint32_t count = holes->open == 0 ? 0 : holes->keyspace_count;
     struct buffer partitions = {0};
+    uint8_t flags = (holes->was_confirmed ? WAS_CONFIRMED : 0) |
+                    (holes->is_restored ? IS_RESTORED : 0) | (holes->doubts_map ? DOUBTS_MAP : 0);
+    for (uint32_t i = 0; count > 0 && i < holes->partition_count; i++)
+        flags |= holes->of[i].open[HOLE_DIVERGED] != 0 ? HAS_DIVERGED : 0;
     buffer_put_u64(to, holes->directories.own);
-    buffer_put_u8(to, (holes->was_confirmed ? WAS_CONFIRMED : 0) |
-                          (holes->is_restored ? IS_RESTORED : 0) |
-                          (holes->doubts_map ? DOUBTS_MAP : 0));
+    buffer_put_u8(to, flags);
     buffer_put_u8(to, (uint8_t)count);
     for (uint32_t keyspace = 0; keyspace < count; keyspace++) {
         key_scope_put(to, holes->keyspaces[keyspace]);
-        for (uint32_t kind = 0; kind <= OF_REPORTS; kind++) {
+        for (uint32_t kind = 0; kind < kinds_with(flags); kind++) {
             for (uint32_t i = 0; i < holes->partition_count; i++)
                 (void)bitmap_put(&partitions, i,
                                  (stored_keyspaces(&holes->of[i], kind) >> keyspace & 1) != 0);
@@ -127,7 +134,7 @@ void holes_encode(const struct holes *holes, struct buffer *to) {
     buffer_deinit(&partitions);
 }
 
-static void decode_keyspaces(struct holes *holes, struct reader *from) {
+static void decode_keyspaces(struct holes *holes, uint8_t flags, struct reader *from) {
     struct key_scope present[HOLES_KEYSPACES_MAX];
     uint32_t present_count = holes->keyspace_count, count = reader_u8(from);
     from->failed |= count > HOLES_KEYSPACES_MAX;
@@ -137,13 +144,13 @@ static void decode_keyspaces(struct holes *holes, struct reader *from) {
     holes->keyspace_count = count;
     for (uint32_t keyspace = 0; keyspace < count; keyspace++) {
         holes->keyspaces[keyspace] = key_scope_take(from);
-        for (uint32_t kind = 0; kind <= OF_REPORTS; kind++) {
+        for (uint32_t kind = 0; kind < kinds_with(flags); kind++) {
             struct bytes partitions = reader_bytes(from);
             for (uint32_t i = 0; i < holes->partition_count; i++) {
-                if (bitmap_has(partitions, i) && kind == OF_REPORTS)
-                    holes_resume_report(holes, (uint16_t)i, 1U << keyspace);
-                else if (bitmap_has(partitions, i))
+                if (bitmap_has(partitions, i) && kind != OF_REPORTS)
                     holes_open(holes, (uint16_t)i, kind, 1U << keyspace);
+                if (bitmap_has(partitions, i) && kind >= OF_REPORTS)
+                    holes_resume_report(holes, (uint16_t)i, 1U << keyspace);
             }
         }
     }
@@ -159,7 +166,7 @@ void holes_decode(struct holes *holes, uint64_t self, struct reader *from) {
     holes->was_confirmed = (flags & WAS_CONFIRMED) != 0;
     holes->is_restored = (flags & IS_RESTORED) != 0;
     holes->doubts_map |= (flags & DOUBTS_MAP) != 0;
-    decode_keyspaces(holes, from);
+    decode_keyspaces(holes, flags, from);
     while (directories_next(from, &note)) {
         if (!directories_merge(known, &note))
             continue;

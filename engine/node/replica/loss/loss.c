@@ -44,6 +44,31 @@ void loss_list_quarantine(const struct node *node, struct buffer *leaves) {
 
 /* --- a partition, as the rule sees it --------------------------------------------------------- */
 
+/* A ballot's majority includes most of the replicas of some data centre, too. Not so a write from
+ * before `place` gave a replica another data centre, which shows in the numbers. */
+static bool has_local_quorums(const struct node *node, const struct keyspace_config *config,
+                              const struct placement *place, uint32_t places) {
+    bool has = config->w_place == QUORUM_LOCAL;
+    for (uint32_t i = 0; has && i < config->centres.count; i++) {
+        uint32_t there = 0;
+        for (uint32_t j = 0; j < place->n; j++)
+            there += (places >> j & 1) != 0 && bytes_equal(node->members[place->list[j]].datacentre,
+                                                           config->centres.list[i].name);
+        has = there == config->centres.list[i].n;
+    }
+    return has;
+}
+
+static uint32_t places_beside(const struct node *node, const struct replica_set *set,
+                              uint32_t member) {
+    uint32_t places = 0;
+    for (uint32_t place = 0; place < set->count; place++)
+        places |= (uint32_t)bytes_equal(node->members[set->members[place]].datacentre,
+                                        node->members[member].datacentre)
+                  << place;
+    return places;
+}
+
 /* The next replicas of a move have all writes from its joint phase on. */
 static struct keyspace_replicas view_keyspace(const struct node *node,
                                               const struct keyspace *keyspace, uint16_t partition) {
@@ -64,6 +89,7 @@ static struct keyspace_replicas view_keyspace(const struct node *node,
         uint32_t most = most_of(bits_count(replicas));
         bool is_fewer = view.has_votes && config->w_place != QUORUM_ANYWHERE && most < config->w;
         view.sides[side].w = config->linearizable || is_fewer ? most : config->w;
+        view.sides[side].is_local = has_local_quorums(node, config, &place, places);
     }
     /* An unconfirmed directory may go by an old map. It casts no such vote, and claims nothing. */
     view.is_next =
@@ -81,6 +107,7 @@ static void view_partition(const struct node *node, uint16_t partition, struct b
         view->keyspaces[i] = view_keyspace(node, &node->keyspaces[i], partition);
     for (uint32_t place = 0; place < set->count; place++) {
         uint32_t member = set->members[place];
+        view->centres[place] = places_beside(node, set, member);
         view->given_up |= (uint32_t)(member_parting(node, member) == MEMBER_IS_LOST) << place;
         if (!is_self(node, member) && (view->given_up >> place & 1) == 0)
             view->peers[place] = &node->replica->loss.peers.items[member].latest.told;

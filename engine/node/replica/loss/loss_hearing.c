@@ -9,6 +9,7 @@ static void miss_other_directory(struct node *node) {
     MARK(node, EARLIER_DISK_HEARD_OF);
     narrate(node, NOTE_INFO, "hears that it had another disk before, and refills from the others");
     replica_note_loss(node, LOSS_OTHER_DIRECTORY, TRUST_ALL_PARTITIONS);
+    divergence_note_old_disk(node);
 }
 
 static uint32_t keyspaces_by_consensus(const struct node *node) {

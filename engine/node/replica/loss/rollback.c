@@ -156,6 +156,8 @@ void rollback_tell_all(const struct node *node, uint32_t member, bool is_new_lin
 /* A silent replica counts as down once the node has waited for it, and takes clients. */
 bool rollback_awaits_replica(const struct node *node, uint16_t partition) {
     const struct replica_set *set = trust_replicas(&node->replica->trust, partition);
+    if (newer_members_are_awaited(node))
+        return true;
     if (!node->replica->rollback.is_possible || node->takes_clients)
         return false;
     for (uint32_t place = 0; replica_set_next_other(set, &place); place++) {

@@ -50,7 +50,7 @@ void rollback_tell_all(const struct node *node, uint32_t member, bool is_new_lin
                        struct buffer *to);
 /* Takes those. False when they are malformed. */
 MUST_USE bool rollback_hear_all(struct node *node, struct bytes positions);
-/* Whether the node has just started, and has yet to hear a replica that is up. */
+/* Whether the node has just started, and has yet to hear a replica that may be up. */
 bool rollback_awaits_replica(const struct node *node, uint16_t partition);
 /* Votes also wait later, for a member whose handshake is under way. */
 bool rollback_awaits_voter(const struct node *node, uint32_t member);

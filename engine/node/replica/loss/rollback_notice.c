@@ -8,6 +8,7 @@ static void lose_writes(struct node *node, const char *why) {
     MARK(node, ROLLBACK_NOTICED);
     narrate(node, NOTE_WARNING, why);
     replica_note_loss(node, LOSS_ROLLED_BACK, TRUST_ALL_PARTITIONS);
+    divergence_note_old_disk(node);
     loss_note_news(node);
     rollback_refresh(node);
 }
