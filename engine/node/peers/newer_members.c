@@ -11,7 +11,7 @@ enum { WAIT_ALONE = 1, WAIT_WITH_MEMBERS = 3 };
 void newer_members_begin(struct node *node) {
     struct newer_members *newer = &node->peers->newer;
     bool is_empty = store_was_born(node->store);
-    if (protocol_newest(node) < PROTOCOL_DEFAULTS || (is_empty && node->config.map.size > 0))
+    if (is_empty && node->config.map.size > 0)
         return;
     uint64_t pauses = members_count(node) == 1 ? WAIT_ALONE : WAIT_WITH_MEMBERS;
     newer->until = instant_after(
