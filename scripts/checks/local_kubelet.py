@@ -24,6 +24,7 @@ class Container:
     pod: Any
     is_ready: bool | None = None
     is_stopping: bool = False
+    has_crashed: bool = False
 
 
 class Kubelet:
@@ -33,6 +34,7 @@ class Kubelet:
         self.ports: dict[str, dict[int, int]] = {}
         self.members: set[str] = set()  # pods that have been ready
         self.powered_off: set[str] = set()
+        self.may_crash = False
         self.stopped: list[str] = []  # by Kubernetes, in this order
 
     # --- what a container sees
@@ -77,7 +79,8 @@ class Kubelet:
     def start(self, name: str) -> None:
         """An image that is not known cannot be pulled, so its pod stays pending."""
         pod, container = self.containers[name].pod, self.container_of(name)
-        if container["image"] not in self.images or name in self.powered_off:
+        if (container["image"] not in self.images or name in self.powered_off
+                or self.containers[name].has_crashed):
             return
         for volume in pod["spec"]["volumes"]:
             folder = self.root(name) / volume["name"]
@@ -127,7 +130,9 @@ class Kubelet:
     def report(self, name: str) -> None:
         container, process = self.containers[name], self.processes.processes.get(name)
         if process is not None and process.poll() is not None:
-            expect(False, f"{name} has exited:\n{self.processes.log(name)[-600:]}")
+            expect(self.may_crash, f"{name} has exited:\n{self.processes.log(name)[-600:]}")
+            del self.processes.processes[name]
+            container.has_crashed, container.is_ready, process = True, None, None
         path = self.container_of(name)["readinessProbe"]["httpGet"]["path"]
         is_ready = process is not None and fetch(self.port(name, METRICS), path)[0] == 200
         if is_ready == container.is_ready:
@@ -137,8 +142,10 @@ class Kubelet:
         is_pulled = self.container_of(name)["image"] in self.images
         condition = {"type": "Ready", "status": str(is_ready),
                      "lastTransitionTime": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())}
+        state = {"waiting": {"reason": "CrashLoopBackOff"}} if container.has_crashed else {}
         self.plane.ask("PATCH", f"{PODS}/{name}/status", {"status": {
-            "phase": "Running" if is_pulled else "Pending", "conditions": [condition]}})
+            "phase": "Running" if is_pulled else "Pending", "conditions": [condition],
+            "containerStatuses": [{"name": "dunlin", "state": state}]}})
 
     def sync(self) -> None:
         for pod in self.plane.ask("GET", PODS)[1]["items"]:

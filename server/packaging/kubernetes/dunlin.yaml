@@ -3,7 +3,7 @@
 #     kubectl create secret generic dunlin --from-literal=password="$(openssl rand -hex 24)" \
 #         --from-literal=peer-secret="$(openssl rand -hex 24)"
 #     kubectl apply -f dunlin.yaml
-#     ./rollout --found                # once: founds the cluster, and waits for the pods
+#     ./rollout --found                # at first: founds the cluster, and waits for the pods
 #     ./rollout                        # after a change: replaces the pods
 
 # Gives each pod its stable name, and resolves to all pods.
