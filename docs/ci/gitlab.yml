@@ -12,7 +12,8 @@ scenarios:
     - if: $CI_PIPELINE_SOURCE == "schedule"
       variables:
         SEEDS: 1..500
-    - when: on_success
+    # A merge request shows its branch's pipeline, so it needs no second one.
+    - if: $CI_PIPELINE_SOURCE != "merge_request_event"
   script:
     - scripts/install demo
     - cmake --preset release

@@ -31,7 +31,7 @@ spec:
       - action: FailIndex
         onExitCodes:
           operator: In
-          values: [1, 2, 3]
+          values: [1, 2, 3, 6]
       - action: Ignore
         onPodConditions:
           - type: DisruptionTarget

@@ -28,7 +28,9 @@ static const char HELP[] =
     "  dunlin-sim init tests/scenarios --github --url \"$DUNLIN_URL\" --revision main\n";
 
 #define GITLAB_STAGE "test"
-#define GITLAB_INCLUDE "include: [{local: .gitlab/dunlin.yml}]\n"
+#define GITLAB_FILE ".gitlab/dunlin.yml"
+#define GITLAB_ENTRY "{local: " GITLAB_FILE "}"
+#define GITLAB_INCLUDE "include: [" GITLAB_ENTRY "]\n"
 
 struct init {
     const char *directory, *node_file;
@@ -113,10 +115,48 @@ static bool create(struct init *init, const char *directory, const char *name,
     return is_written;
 }
 
-/* GitLab refuses the whole pipeline if `stages` lacks the stage of one job, and makes none that has
- * only .pre and .post. Null if the project's file, which may be null, lists no other. */
-static const char *choose_stage(const struct tree *pipeline) {
-    const struct tree *stages = pipeline == NULL ? NULL : tree_find(pipeline, "stages");
+struct pipeline {
+    struct tree
+        *tree; /* Null if the project has no .gitlab-ci.yml yet, or none that can be read. */
+    bool includes_job;
+    bool may_hide_stages; /* Whether `stages` may be set where it cannot be seen from here. */
+};
+
+/* `include` is one entry or a list, and an entry is a path or a mapping. */
+static void take_include(struct pipeline *pipeline, const struct tree *entry) {
+    const char *path = entry->kind == TREE_MAPPING ? tree_text(entry, "local") : entry->text;
+    bool is_job = path != NULL && strcmp(path + (path[0] == '/'), GITLAB_FILE) == 0;
+    pipeline->includes_job |= is_job;
+    pipeline->may_hide_stages |= !is_job;
+}
+
+static struct pipeline read_pipeline(const struct init *init) {
+    char path[PATH_MAX + sizeof "/.gitlab-ci.yml"];
+    (void)snprintf(path, sizeof path, "%s/.gitlab-ci.yml", init->root);
+    struct buffer text = {0};
+    struct config_problem problem = {0};
+    bool is_read = config_read_text(path, CONFIG_FILE_MEBIBYTES_MAX, &text, &problem);
+    struct pipeline pipeline = {.tree = is_read && text.size > 0 ? tree_read(buffer_bytes(&text))
+                                                                 : NULL};
+    /* A file that begins with `spec` has its jobs in a second document. */
+    if (pipeline.tree != NULL)
+        pipeline.may_hide_stages =
+            tree_find(pipeline.tree, "stages") != NULL || tree_find(pipeline.tree, "spec") != NULL;
+    else
+        pipeline.may_hide_stages = is_read ? text.size > 0 : access(path, F_OK) == 0;
+    buffer_deinit(&text);
+    const struct tree *include = pipeline.tree == NULL ? NULL : tree_find(pipeline.tree, "include");
+    if (include != NULL && include->kind != TREE_LIST)
+        take_include(&pipeline, include);
+    for (uint32_t i = 0; include != NULL && include->kind == TREE_LIST && i < include->count; i++)
+        take_include(&pipeline, include->children[i]);
+    return pipeline;
+}
+
+/* GitLab refuses the whole pipeline if `stages` lacks the stage of one job. Every pipeline has
+ * .post, but one with only .pre and .post does not run, so that stage is the last resort. */
+static const char *choose_stage(const struct pipeline *pipeline) {
+    const struct tree *stages = pipeline->tree == NULL ? NULL : tree_find(pipeline->tree, "stages");
     const char *chosen = NULL;
     for (uint32_t i = 0; stages != NULL && stages->kind == TREE_LIST && i < stages->count; i++) {
         const char *name = stages->children[i]->text;
@@ -124,36 +164,24 @@ static const char *choose_stage(const struct tree *pipeline) {
             (chosen == NULL || strcmp(name, GITLAB_STAGE) == 0))
             chosen = name;
     }
-    return chosen;
-}
-
-/* Null if the project has no such file yet, or none that can be read. */
-static struct tree *read_pipeline(const struct init *init) {
-    char path[PATH_MAX + sizeof "/.gitlab-ci.yml"];
-    (void)snprintf(path, sizeof path, "%s/.gitlab-ci.yml", init->root);
-    struct buffer text = {0};
-    struct config_problem problem = {0};
-    bool is_read = config_read_text(path, CONFIG_FILE_MEBIBYTES_MAX, &text, &problem);
-    struct tree *pipeline = is_read && text.size > 0 ? tree_read(buffer_bytes(&text)) : NULL;
-    buffer_deinit(&text);
-    return pipeline;
+    return chosen != NULL ? chosen : pipeline->may_hide_stages ? ".post" : GITLAB_STAGE;
 }
 
 static void create_gitlab_job(struct init *init) {
     struct buffer text = {0};
-    struct tree *pipeline = read_pipeline(init);
-    const char *listed = choose_stage(pipeline);
+    struct pipeline pipeline = read_pipeline(init);
     struct workflow workflow = init->workflow;
-    workflow.stage = listed != NULL ? listed : GITLAB_STAGE;
+    workflow.stage = choose_stage(&pipeline);
     init_append_workflow(INIT_GITLAB_JOB, &workflow, &text);
-    create(init, init->root, ".gitlab/dunlin.yml", &text);
+    create(init, init->root, GITLAB_FILE, &text);
     text_append(&text, GITLAB_INCLUDE);
-    if (!create(init, init->root, ".gitlab-ci.yml", &text))
-        printf("It needs this line: " GITLAB_INCLUDE "%s",
-               listed != NULL ? ""
-                              : "The job is in the stage `" GITLAB_STAGE "`. If a file that you "
-                                "include sets `stages`, give the job one of those.\n");
-    tree_free(pipeline);
+    /* A second key `include` would replace the project's own. */
+    if (!create(init, init->root, ".gitlab-ci.yml", &text) && !pipeline.includes_job)
+        (void)fputs(pipeline.tree != NULL && tree_find(pipeline.tree, "include") != NULL
+                        ? "Its list `include` needs this entry: " GITLAB_ENTRY "\n"
+                        : "It needs this line: " GITLAB_INCLUDE,
+                    stdout);
+    tree_free(pipeline.tree);
 }
 
 static void create_workflows(struct init *init) {

@@ -83,11 +83,25 @@ class Init(unittest.TestCase):
         for pipeline, stage in [("stages: [.pre, 'a: b', ship]\n", "a: b"),
                                 ("\ufeffstages:\r\n  - build\r\n  - test\r\n", "test"),
                                 ("stages: [build]\njob: {script: !reference [.a, b]}\n", "build"),
-                                ("include: other.yml\n", "test"), ("", "test")]:
+                                ("include: other.yml\n", ".post"), ("", "test"),
+                                ("include: [{project: a/b, file: c.yml}]\n", ".post"),
+                                ("spec: {inputs: {a: }}\n---\nstages: [build]\n", ".post"),
+                                (".all: &all [build]\nstages: *all\n", "build"),
+                                ("stages: [[build], [ship]]\n", ".post"),
+                                ("include: [{local: /.gitlab/dunlin.yml}]\n", "test"),
+                                ("job: {script: [make]}\n", "test")]:
             (self.root / ".gitlab-ci.yml").write_text(pipeline)
             (self.root / ".gitlab/dunlin.yml").unlink(missing_ok=True)
             self.sim("init", *WORKFLOWS)
             self.assertEqual(self.load(".gitlab/dunlin.yml")["dunlin-scenarios"]["stage"], stage)
+
+    def test_the_advice_for_gitlab_keeps_the_projects_own_includes(self):
+        for pipeline, advice in [("job: {script: [make]}", ["It needs this line"]),
+                                 ("include: a.yml", ["Its list `include` needs this entry"]),
+                                 ("include: [a.yml, .gitlab/dunlin.yml]", [])]:
+            (self.root / ".gitlab-ci.yml").write_text(pipeline)
+            said = self.sim("init", *WORKFLOWS).splitlines()
+            self.assertEqual([line.split(":")[0] for line in said if "needs" in line], advice)
 
     def test_users_text_stays_text_and_each_night_has_new_seeds(self):
         odd = "-it's \"$HOME\": `id` #1 @URL@ *"
