@@ -392,7 +392,11 @@ static uint64_t first_fault_at(const struct recording *recording) {
 static void tell_counted(struct teller *teller) {
     const struct subject *subject = teller->verdict;
     begin_line(teller, subject->until, &(struct fact){.host = HOST_NONE});
-    append_format(&teller->lines.texts, "counts #%u in %s\n", subject->counted,
+    if (subject->counted->finding != NULL)
+        text_append(&teller->lines.texts, "counts that read");
+    else
+        append_format(&teller->lines.texts, "counts #%u", subject->counted->write);
+    append_format(&teller->lines.texts, " in %s\n",
                   teller->recording->result.violation.limit.figure);
     story_lines_end(&teller->lines, LINE_TURNS);
 }
@@ -413,10 +417,14 @@ static void append_violation(const struct recording *recording, struct buffer *t
                             .points = points,
                             .verdict = &subject,
                             .tells_bases = discarded != 0};
+    for (uint32_t i = 0; i < recording->count; i++) {
+        if (subject_counts_read(&subject, &recording->facts[i]))
+            teller.counted_read = &recording->facts[i];
+    }
     if (recording_misses_bound(recording) && told.id_count == 0)
         told.since = first_fault_at(recording);
     gather_lines(&teller);
-    if (subject.counted != 0)
+    if (subject.counted != NULL)
         tell_counted(&teller);
     story_lines_append(&teller.lines, FAILURE_LINES_MAX, to);
     story_lines_deinit(&teller.lines);

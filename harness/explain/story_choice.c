@@ -19,7 +19,7 @@ static bool is_about_subject(const struct teller *teller, const struct fact *fac
         return true;
     /* Updates make no values, so nothing links them to the write whose value they change. */
     if (fact->key != KEY_NONE && recording->history->keys[fact->key].has_updates)
-        return subject->counted == 0 || fact->at >= subject->since;
+        return subject->counted == NULL || fact->at >= subject->since;
     if (fact->kind == FACT_HOLDS && teller->holds[fact->host] != NULL)
         return subject_meets(subject, recording, teller->holds[fact->host]);
     return fact->kind == FACT_READ && fact->until == subject->until;
@@ -27,6 +27,13 @@ static bool is_about_subject(const struct teller *teller, const struct fact *fac
 
 static bool carries_write(const struct fact *fact) {
     return fact->id_count > 0 && strncmp(fact->text, "read", 4) != 0;
+}
+
+/* The replicas' answers show why the read went as it did. */
+static bool serves_counted_read(const struct teller *teller, const struct fact *fact) {
+    const struct fact *read = teller->counted_read;
+    return read != NULL && fact->at >= read->at && fact->until <= read->until &&
+           fact->other == read->other && strncmp(fact->text, "read", strlen("read")) == 0;
 }
 
 /* What a node says of itself counts for more when it has just lost something of the key. Of the one
@@ -50,7 +57,7 @@ bool story_tells(const struct teller *teller, const struct fact *fact) {
     const struct story_options *options = teller->options;
     uint64_t since = options->subject == NULL ? 0 : options->subject->since;
     bool is_of_key = options->key != KEY_NONE && fact->key == options->key;
-    bool is_counted = options->subject != NULL && options->subject->counted != 0;
+    bool is_counted = options->subject != NULL && options->subject->counted != NULL;
     if (!is_of_node(fact, options->node))
         return false;
     if (options->program_key != NULL)
@@ -76,7 +83,8 @@ bool story_tells(const struct teller *teller, const struct fact *fact) {
     case FACT_MESSAGE:
         if (options->messages)
             return is_of_key || options->key == KEY_NONE;
-        return is_of_key && carries_write(fact) && is_about_subject(teller, fact);
+        return is_of_key && (serves_counted_read(teller, fact) ||
+                             (carries_write(fact) && is_about_subject(teller, fact)));
     case FACT_READ:
     case FACT_WRITE:
     case FACT_HOLDS:
@@ -124,8 +132,9 @@ bool story_is_about_verdict(const struct teller *teller, const struct fact *fact
     case FACT_NOTE:
         return fact->claim != CLAIM_NONE || teller->has_lost[fact->host];
     case FACT_FAULT:
-        return teller->verdict->counted != 0;
+        return teller->verdict->counted != NULL;
     case FACT_MESSAGE:
+        return serves_counted_read(teller, fact);
     case FACT_UP:
     case FACT_DOWN:
     case FACT_TALK:

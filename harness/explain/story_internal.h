@@ -24,6 +24,7 @@ struct teller {
     const struct turning_points *points;          /* null: none are looked for */
     const struct subject *verdict;                /* null: the run is told for another reason */
     const struct request_path *path;              /* not null: only its facts are told */
+    const struct fact *counted_read;              /* null: no read stands for a broken bound */
     const struct fact *holds[SCENARIO_NODES_MAX]; /* the latest of each node about the key */
     const struct fact *started[SCENARIO_NODES_MAX];
     bool has_lost[SCENARIO_NODES_MAX]; /* something of the key, and does not serve again yet */

@@ -1,6 +1,12 @@
 #include "harness/explain/subject.h"
 
-#include "harness/judge/oracles/applications.h"
+/* The reply to an update is judged as a read too. */
+bool subject_counts_read(const struct subject *subject, const struct fact *fact) {
+    const struct witness *read = subject->counted;
+    return read != NULL && read->finding != NULL &&
+           (fact->kind == FACT_READ || fact->kind == FACT_WRITE) && fact->key == read->key &&
+           fact->connection == read->client && fact->until == read->at;
+}
 
 bool subject_has(const struct subject *subject, uint32_t id) {
     for (uint32_t i = 0; i < subject->id_count; i++) {
@@ -58,23 +64,23 @@ void subject_add_successors(struct subject *subject, const struct recording *rec
     }
 }
 
-/* Of a bound on lost writes or on an application's metric: one of the cases that it counts. */
+/* Of a broken bound: one of the operations that its metric has counted. */
 static void add_counted(struct subject *subject, const struct recording *recording) {
     const struct broken_limit *limit = &recording->result.violation.limit;
     const struct history *history = recording->history;
     enum figure figure;
     if (limit->bound != BOUND_AT_MOST || !figure_find(limit->figure, &figure))
         return;
-    const struct witness *witness = applications_witness(history, figure, limit->clients);
-    if (witness != NULL) {
-        subject->counted = witness->write;
+    const struct witness *witness = figure_witness_find(history, figure, limit->clients);
+    if (witness == NULL)
+        return;
+    subject->counted = witness;
+    if (witness->at != 0)
         subject->until = witness->at;
-        subject_add(subject, history, witness->rival);
-    }
-    /* The last one, which no other lost write has replaced. */
-    for (uint32_t id = 1; figure == FIGURE_WRITES_LOST && id < history->write_count; id++)
-        subject->counted = history->writes[id].is_lost ? id : subject->counted;
-    subject_add(subject, history, subject->counted);
+    if (witness->finding != NULL)
+        subject->key = witness->key;
+    subject_add(subject, history, witness->rival);
+    subject_add(subject, history, witness->write);
 }
 
 /* What nodes keep for others of the key when the run fails: the last that was told of each, since
@@ -105,7 +111,7 @@ uint32_t subject_discarded_write(const struct subject *subject, const struct rec
         return violation->writes[0];
     bool counts_them = figure_find(violation->limit.figure, &figure) &&
                        (figure == FIGURE_CART_ITEMS_MISSING || figure == FIGURE_UPDATES_DISCARDED);
-    return counts_them ? subject->counted : 0;
+    return counts_them && subject->counted != NULL ? subject->counted->write : 0;
 }
 
 bool subject_excludes(const struct subject *subject, const struct recording *recording,
@@ -125,7 +131,7 @@ struct subject subject_of(const struct recording *recording) {
     add_counted(&subject, recording);
     subject.partition = violation->partition.is_named ? violation->partition.id + 1
                                                       : recording_partition(recording, subject.key);
-    if (subject.key != KEY_NONE && subject.id_count == 0)
+    if (subject.key != KEY_NONE && subject.id_count == 0 && subject.counted == NULL)
         add_hinted(&subject, recording);
     return subject;
 }

@@ -5,6 +5,7 @@
 #define DUNLIN_HARNESS_SUBJECT_H
 
 #include "harness/explain/recording.h"
+#include "harness/judge/record/figure_witnesses.h"
 
 enum { SUBJECT_IDS_MAX = 8 };
 
@@ -14,7 +15,7 @@ struct subject {
     uint32_t node;      /* that the violation names; else HOST_NONE */
     uint64_t since;     /* when the first of the writes was begun; 0: none is named */
     uint64_t until;     /* the violation, or the case that stands for a broken bound */
-    uint32_t counted;   /* the write of that case; 0: there is none */
+    const struct witness *counted; /* that case; null: there is none */
     uint32_t id_count;
     uint32_t ids[SUBJECT_IDS_MAX];
 };
@@ -30,6 +31,8 @@ void subject_add_successors(struct subject *subject, const struct recording *rec
                             uint32_t id);
 /* 0 unless the verdict is that last-write-wins has discarded one. */
 uint32_t subject_discarded_write(const struct subject *subject, const struct recording *recording);
+/* Whether the fact is the read that stands for a broken bound. */
+bool subject_counts_read(const struct subject *subject, const struct fact *fact);
 bool subject_has(const struct subject *subject, uint32_t id);
 /* Whether the fact names one of the subject's writes. */
 bool subject_meets(const struct subject *subject, const struct recording *recording,

@@ -135,11 +135,22 @@ static void end_starts(struct turning_points *points) {
     }
 }
 
+/* A write that a read has missed may well have been overwritten since. */
+static bool is_merely_overwritten(const struct turning_points *points, uint32_t index) {
+    const struct witness *counted = points->subject->counted;
+    const struct fact *fact = points->gone[index];
+    for (uint32_t i = 0; counted != NULL && counted->finding != NULL && i < fact->id_count; i++) {
+        if (points->recording->ids[fact->ids_from + i] > points->subject->ids[index])
+            return true;
+    }
+    return false;
+}
+
 /* A node that starts finds all it has in one instant, so copies are counted when that is over. */
 static void end_instant(struct turning_points *points) {
     uint32_t somewhere = bits_anywhere(points);
     for (uint32_t i = 0; i < points->subject->id_count; i++) {
-        if (points->somewhere & ~somewhere & 1u << i)
+        if (points->somewhere & ~somewhere & 1u << i && !is_merely_overwritten(points, i))
             add(points, points->gone[i], "no node has #%u any more", points->subject->ids[i], 0);
     }
     points->somewhere = somewhere;
@@ -151,6 +162,20 @@ static bool concerns(const struct subject *subject, const struct fact *fact) {
            ((fact->kind == FACT_HOLDS || fact->kind == FACT_HINT) && fact->key == subject->key);
 }
 
+/* It is added first, so that other points cannot take its room. */
+static void add_counted_read(struct turning_points *points) {
+    const struct witness *read = points->subject->counted;
+    for (uint32_t i = 0; i < points->recording->count && points->count == 0; i++) {
+        if (!subject_counts_read(points->subject, &points->recording->facts[i]))
+            continue;
+        struct point *point = &points->points[points->count++];
+        point->fact = &points->recording->facts[i];
+        (void)snprintf(point->sentence, sizeof point->sentence,
+                       read->write != 0 ? "this read %s #%u" : "this read %s", read->finding,
+                       read->write);
+    }
+}
+
 struct turning_points *turning_points_find(const struct recording *recording,
                                            const struct subject *subject) {
     uint32_t nodes = recording->scenario->cluster.node_count;
@@ -158,6 +183,7 @@ struct turning_points *turning_points_find(const struct recording *recording,
     CHECK(points != NULL);
     points->recording = recording;
     points->subject = subject;
+    add_counted_read(points);
     const struct fact *last = NULL;
     for (uint32_t i = 0; i < recording->count; i++) {
         const struct fact *fact = &recording->facts[i];

@@ -4,6 +4,7 @@
 #include "harness/judge/ledger/updates.h"
 #include "harness/judge/oracles/applications.h"
 #include "harness/judge/oracles/oracle_counters.h"
+#include "harness/judge/record/figure_witnesses.h"
 #include "harness/judge/record/key_promises.h"
 #include "harness/judge/truth/obstacles.h"
 #include "harness/judge/truth/truth_consensus.h"
@@ -79,6 +80,7 @@ struct history *history_create(const struct scenario *scenario) {
         history->updates = updates_create(history);
     history->counters = counters_create();
     history->applications = applications_create(history->key_count);
+    history->figure_witnesses = figure_witnesses_create();
     history->truth.uptime = uptime_create(scenario);
     promises_note_settings(history, &scenario->cluster, (struct instant){0});
     history->obstacle = obstacle_of_scenario(scenario);
@@ -100,6 +102,7 @@ void history_destroy(struct history *history) {
     updates_destroy(history);
     counters_destroy(history->counters);
     applications_destroy(history->applications);
+    figure_witnesses_destroy(history->figure_witnesses);
     uptime_destroy(history->truth.uptime);
     LIST_DEINIT(&history->given);
     sparse_array_destroy(history->keys);

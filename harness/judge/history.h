@@ -214,6 +214,7 @@ struct verdict {
 };
 
 struct applications;
+struct figure_witnesses;
 struct counters;
 struct replica_samples;
 struct request_log;
@@ -228,6 +229,7 @@ struct history {
     struct updates *updates;           /* oracle_updates.h; null: the scenario has none */
     struct counters *counters;         /* oracle_counters.h */
     struct applications *applications; /* applications.h */
+    struct figure_witnesses *figure_witnesses;
     struct write_record *writes;       /* [0] is not a write */
     uint32_t write_count, write_capacity;
     uint32_t *seen;

@@ -5,6 +5,7 @@
 #include "harness/judge/oracles/applications.h"
 #include "harness/judge/oracles/oracle.h"
 #include "harness/judge/oracles/oracle_updates.h"
+#include "harness/judge/record/figure_witnesses.h"
 #include "harness/judge/record/key_promises.h"
 #include "harness/judge/truth/truth_notes.h"
 
@@ -88,8 +89,14 @@ void history_end_read(struct history *history, const struct read_record *read,
                   now.nanoseconds - read->begun);
     if (!history_admit(history, read->key, ids, now))
         return;
-    history->figures[FIGURE_READS_EMPTY] += ids->count == 0 && !read->shown.exists;
-    history_raise(history, read->client, FIGURE_SIBLINGS_MAX, ids->count);
+    if (ids->count == 0 && !read->shown.exists) {
+        history->figures[FIGURE_READS_EMPTY]++;
+        figure_witness_offer(history,
+                             witness_of_read(read, FIGURE_READS_EMPTY, "found no value", 0, now));
+    }
+    figure_witness_raise(history,
+                         witness_of_read(read, FIGURE_SIBLINGS_MAX, "had the most values", 0, now),
+                         ids->count);
     oracle_check_read(history, read, ids, now);
     remember_read(history, read, ids);
     applications_end_read(history, read, ids, now);

@@ -5,6 +5,7 @@
 #include "harness/judge/oracles/applications.h"
 #include "harness/judge/oracles/oracle_counters.h"
 #include "harness/judge/oracles/oracle_updates.h"
+#include "harness/judge/record/figure_witnesses.h"
 #include "harness/judge/truth/real_time.h"
 
 #include <stdlib.h>
@@ -210,7 +211,11 @@ static void end_write(struct history *history, uint32_t id, enum write_outcome o
     if (outcome != WRITE_ACKNOWLEDGED)
         return;
     history_count(history, write->client, FIGURE_WRITES, 1);
-    history_count(history, write->client, FIGURE_WRITES_DECLINED, answer->is_declined);
+    if (answer->is_declined)
+        figure_witness_count(history, (struct witness){.figure = FIGURE_WRITES_DECLINED,
+                                                       .client = write->client,
+                                                       .write = id,
+                                                       .at = now.nanoseconds});
     histogram_add(&history->write_latency[history->client_group[write->client]],
                   now.nanoseconds - write->begun);
     applications_end_write(history, id, answer, now);

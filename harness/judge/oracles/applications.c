@@ -2,6 +2,7 @@
 
 #include "engine/base/id_map.h"
 #include "harness/base/sparse_array.h"
+#include "harness/judge/record/figure_witnesses.h"
 #include "harness/judge/truth/kept_changes.h"
 
 struct holder {
@@ -17,7 +18,6 @@ struct key_use {
 struct applications {
     struct id_map known; /* from a key and a client to the write that it knows, as a pointer */
     LIST_OF(struct holder) holders;
-    LIST_OF(struct witness) witnesses; /* the first of each metric and group */
     struct key_use keys[];
 };
 
@@ -28,34 +28,11 @@ struct applications *applications_create(uint32_t key_count) {
 void applications_destroy(struct applications *applications) {
     id_map_deinit(&applications->known);
     LIST_DEINIT(&applications->holders);
-    LIST_DEINIT(&applications->witnesses);
     sparse_array_destroy(applications);
 }
 
 static const struct client_group *group_of(const struct history *history, uint32_t client) {
     return &history->scenario->groups[history->client_group[client]];
-}
-
-const struct witness *applications_witness(const struct history *history, enum figure figure,
-                                           const char *group) {
-    for (uint32_t i = 0; i < history->applications->witnesses.count; i++) {
-        const struct witness *witness = &history->applications->witnesses.items[i];
-        if (witness->figure == figure &&
-            (group[0] == 0 || strcmp(history->scenario->groups[witness->group].name, group) == 0))
-            return witness;
-    }
-    return NULL;
-}
-
-static void keep_witness(struct history *history, uint32_t client, struct witness witness) {
-    witness.group = history->client_group[client];
-    if (applications_witness(history, witness.figure, group_of(history, client)->name) == NULL)
-        *LIST_ADD(&history->applications->witnesses) = witness;
-}
-
-static void count_case(struct history *history, uint32_t client, struct witness witness) {
-    history_count(history, client, witness.figure, 1);
-    keep_witness(history, client, witness);
 }
 
 static uint32_t id_of(const struct history *history, const struct write_record *write) {
@@ -86,9 +63,10 @@ static void report_discarded(struct history *history, uint32_t id, const struct 
                              struct instant now) {
     const struct write_record *write = &history->writes[id];
     struct buffer key = {0};
-    count_case(
-        history, write->client,
-        (struct witness){.figure = FIGURE_UPDATES_DISCARDED, .write = id, .at = now.nanoseconds});
+    figure_witness_count(history, (struct witness){.figure = FIGURE_UPDATES_DISCARDED,
+                                                   .client = write->client,
+                                                   .write = id,
+                                                   .at = now.nanoseconds});
     if (history->verdict.failed || !history_demands(history, ORACLE_LOST_CONCURRENCY))
         return;
     history_key_text(history, write->key, &key);
@@ -111,10 +89,10 @@ void applications_end_key(struct history *history, uint32_t key, const struct id
             group->preloads || write->is_stored || write->mark == history->mark)
             continue;
         if (group->application == APPLICATION_CART)
-            count_case(history, write->client,
-                       (struct witness){.figure = FIGURE_CART_ITEMS_MISSING,
-                                        .write = id,
-                                        .at = now.nanoseconds});
+            figure_witness_count(history, (struct witness){.figure = FIGURE_CART_ITEMS_MISSING,
+                                                           .client = write->client,
+                                                           .write = id,
+                                                           .at = now.nanoseconds});
         if (history->keys[key].has_blind_write && !write->is_lost)
             report_discarded(history, id, live, now);
     }
@@ -131,11 +109,12 @@ static void count_request(struct history *history, const struct write_record *wr
     history_count(history, write->client, FIGURE_RATE_LIMIT_ADMITTED, 1);
     if (++*admitted <= limit)
         return;
-    history_raise(history, write->client, FIGURE_RATE_LIMIT_OVERSHOOT_MAX, *admitted - limit);
-    keep_witness(history, write->client,
-                 (struct witness){.figure = FIGURE_RATE_LIMIT_OVERSHOOT_MAX,
-                                  .write = id_of(history, write),
-                                  .at = write->ended});
+    figure_witness_raise(history,
+                         (struct witness){.figure = FIGURE_RATE_LIMIT_OVERSHOOT_MAX,
+                                          .client = write->client,
+                                          .write = id_of(history, write),
+                                          .at = write->ended},
+                         *admitted - limit);
 }
 
 /* Forgets whose lease is over, and the one who lets go by this write. */
@@ -160,9 +139,11 @@ static void grant_lock(struct history *history, const struct write_record *write
     }
     history_count(history, write->client, FIGURE_LOCKS_GRANTED, 1);
     if (rival != 0 && lasts_until(write) > now)
-        count_case(history, write->client,
-                   (struct witness){
-                       .figure = FIGURE_LOCKS_HELD_TWICE, .write = id, .rival = rival, .at = now});
+        figure_witness_count(history, (struct witness){.figure = FIGURE_LOCKS_HELD_TWICE,
+                                                       .client = write->client,
+                                                       .write = id,
+                                                       .rival = rival,
+                                                       .at = now});
     *LIST_ADD(&applications->holders) =
         (struct holder){write->key, write->client, id, lasts_until(write)};
 }
@@ -210,9 +191,10 @@ static void check_session(struct history *history, uint32_t key, uint32_t client
     history_count(history, client, FIGURE_SESSION_CHECKS, 1);
     if (exists)
         return;
-    count_case(
-        history, client,
-        (struct witness){.figure = FIGURE_SESSIONS_ENDED_EARLY, .write = use->renewal, .at = now});
+    figure_witness_count(history, (struct witness){.figure = FIGURE_SESSIONS_ENDED_EARLY,
+                                                   .client = client,
+                                                   .write = use->renewal,
+                                                   .at = now});
     use->renewal = 0;
 }
 

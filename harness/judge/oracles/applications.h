@@ -16,18 +16,6 @@
 
 #include "harness/judge/history.h"
 
-/* One of the cases that a metric has counted, for its story. */
-struct witness {
-    enum figure figure;
-    uint32_t group;
-    uint32_t write, rival; /* the write that was counted; the write that it conflicts with, or 0 */
-    uint64_t at;
-};
-
-/* Finds a witness of this group, or of any if the name is empty. Null: the metric has none. */
-const struct witness *applications_witness(const struct history *history, enum figure figure,
-                                           const char *group);
-
 struct applications *applications_create(uint32_t key_count);
 void applications_destroy(struct applications *applications);
 

@@ -1,12 +1,22 @@
 #include "harness/judge/oracles/lost_writes.h"
 
 #include "harness/judge/oracles/oracle.h"
+#include "harness/judge/record/figure_witnesses.h"
 
 /* The ledger ties no copies to an increment of a linearizable key; it only sees the sum go. */
 static bool was_taken_by_faults(const struct history *history, uint32_t id) {
     const struct write_record *write = &history->writes[id];
     return history_is_excused(history, id) || (write->lost_at != 0 && write->amount != 0 &&
                                                key_is_rewritten(&history->keys[write->key]));
+}
+
+/* The last lost write is the witness, because no other lost write has replaced it. */
+void lost_writes_count_as(struct history *history, enum figure figure, uint32_t id) {
+    history->figures[figure]++;
+    figure_witness_offer(history, (struct witness){.figure = figure,
+                                                   .client = history->writes[id].client,
+                                                   .write = id,
+                                                   .rank = id});
 }
 
 void lost_writes_count(struct history *history, uint32_t id) {
@@ -16,14 +26,13 @@ void lost_writes_count(struct history *history, uint32_t id) {
         return;
     write->is_lost = true;
     (void)history_excuses(history, excuse_for_loss(history, id), is_excused);
-    if (write->deletes) {
-        history->figures[FIGURE_DELETES_LOST_EXCUSED]++;
+    lost_writes_count_as(history, write->deletes ? FIGURE_DELETES_LOST_EXCUSED : FIGURE_WRITES_LOST,
+                         id);
+    if (write->deletes || !is_excused)
         return;
-    }
-    history->figures[FIGURE_WRITES_LOST]++;
-    history->figures[FIGURE_WRITES_LOST_EXCUSED] += is_excused;
-    history->figures[FIGURE_WRITES_LOST_UNSYNCED] +=
-        is_excused && history_was_lost_unsynced(history, id);
+    lost_writes_count_as(history, FIGURE_WRITES_LOST_EXCUSED, id);
+    if (history_was_lost_unsynced(history, id))
+        lost_writes_count_as(history, FIGURE_WRITES_LOST_UNSYNCED, id);
 }
 
 enum oracle lost_writes_oracle(const struct history *history, uint32_t id) {

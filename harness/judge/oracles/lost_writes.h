@@ -12,6 +12,8 @@
 #include "harness/judge/history.h"
 
 void lost_writes_count(struct history *history, uint32_t id);
+/* Adds the write to one metric, for whose story it is kept. */
+void lost_writes_count_as(struct history *history, enum figure figure, uint32_t id);
 /* The oracle that fails when faults have destroyed this write. */
 enum oracle lost_writes_oracle(const struct history *history, uint32_t id);
 /* A reply has lacked the write. On real nodes, that is all that can be seen of a loss. */

@@ -3,6 +3,7 @@
 #include "engine/base/arena.h"
 #include "engine/base/id_map.h"
 #include "harness/judge/oracles/lost_writes.h"
+#include "harness/judge/record/figure_witnesses.h"
 #include "harness/judge/truth/real_time.h"
 
 #include <inttypes.h>
@@ -184,6 +185,7 @@ static struct missed_increments find_missed(struct history *history, const struc
             continue;
         missed.count = end - shown;
         missed.oldest_at = series->all.items[shown].at;
+        missed.oldest = series->all.items[shown].write;
         report(history, oracle, seen, series->all.items[shown].write,
                "lacks updates that had been acknowledged by then", now);
     }
@@ -223,21 +225,28 @@ static struct counter_session *session_of(struct counters *counters, const struc
     return session;
 }
 
+static void note_session(struct history *history, const struct sighting *seen, enum oracle oracle,
+                         enum figure figure, const char *finding, struct instant now) {
+    figure_witness_count(history, (struct witness){.figure = figure,
+                                                   .client = seen->client,
+                                                   .at = now.nanoseconds,
+                                                   .finding = finding,
+                                                   .key = seen->key});
+    report(history, oracle, seen, 0, finding, now);
+}
+
 static void check_session(struct history *history, const struct sighting *seen,
                           struct instant now) {
     struct counter_session *session = session_of(history->counters, seen);
     int64_t held = seen->shown.sum + seen->possible.of[DOWN];
     history->judged[ORACLE_READ_YOUR_WRITES] += session->has_added;
     history->judged[ORACLE_MONOTONIC_READS] += session->has_seen;
-    if (session->has_added && held < session->added) {
-        history_count(history, seen->client, FIGURE_READ_YOUR_WRITES_BROKEN, 1);
-        report(history, ORACLE_READ_YOUR_WRITES, seen, 0, "lacks its client's own increments", now);
-    }
-    if (session->has_seen && held < session->seen) {
-        history_count(history, seen->client, FIGURE_MONOTONIC_READS_BROKEN, 1);
-        report(history, ORACLE_MONOTONIC_READS, seen, 0, "is less than its client read before",
-               now);
-    }
+    if (session->has_added && held < session->added)
+        note_session(history, seen, ORACLE_READ_YOUR_WRITES, FIGURE_READ_YOUR_WRITES_BROKEN,
+                     "lacks its client's own increments", now);
+    if (session->has_seen && held < session->seen)
+        note_session(history, seen, ORACLE_MONOTONIC_READS, FIGURE_MONOTONIC_READS_BROKEN,
+                     "is less than its client read before", now);
     session->has_seen = seen->shown.exists;
     session->seen = seen->shown.sum;
     session->seen_at = seen->begun;

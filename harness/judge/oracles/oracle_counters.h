@@ -22,6 +22,7 @@ struct missed_increments {
     /* When the last increment that the read had to show was acknowledged; 0: none. */
     uint64_t newest_at;
     uint64_t oldest_at; /* the read has missed an increment acknowledged then, or earlier */
+    uint32_t oldest;    /* the id of that increment */
     uint32_t count;     /* a lower bound on the missed increments */
 };
 

@@ -218,7 +218,7 @@ static void count_lost_deletes(struct history *history, uint32_t key, const stru
             is_undone |= history_removes(history, id, live->ids[i]);
         if (!is_undone)
             continue;
-        history->figures[FIGURE_DELETES_LOST_EXCUSED]++;
+        lost_writes_count_as(history, FIGURE_DELETES_LOST_EXCUSED, id);
         history->excuses[excuse_for_loss(history, id)]++;
         history->writes[id].is_lost |= write->deletes;
         history_fail(history,

@@ -1,8 +1,8 @@
 #include "harness/judge/oracles/oracle.h"
 
-#include "engine/base/min_max.h"
 #include "harness/judge/oracles/lost_writes.h"
 #include "harness/judge/oracles/oracle_counters.h"
+#include "harness/judge/record/figure_witnesses.h"
 #include "harness/judge/record/key_promises.h"
 #include "harness/judge/truth/real_time.h"
 
@@ -68,6 +68,7 @@ static bool shows(struct history *history, const struct read_record *read, uint3
 struct staleness {
     uint64_t newest, oldest_missed;
     uint32_t versions;
+    uint32_t missed; /* The write that was acknowledged at `oldest_missed`. */
 };
 
 /* The reply has been outdated since the first write that it misses, however many came after it.
@@ -88,12 +89,15 @@ static void add_missed_versions(struct history *history, const struct read_recor
                                          : write->begun <= shown_until || explains_absence)
             break;
         staleness->versions += steps < VERSIONS_COUNTED_MAX;
-        staleness->oldest_missed = min_u64(staleness->oldest_missed, write->completed);
+        if (write->completed < staleness->oldest_missed) {
+            staleness->oldest_missed = write->completed;
+            staleness->missed = id;
+        }
     }
 }
 
 static void measure_staleness(struct history *history, const struct read_record *read,
-                              const struct staleness *staleness) {
+                              const struct staleness *staleness, struct instant now) {
     if (staleness->newest == 0)
         return;
     history->judged[ORACLE_STALE_READS]++;
@@ -101,10 +105,13 @@ static void measure_staleness(struct history *history, const struct read_record 
                         staleness->oldest_missed != 0);
     if (staleness->oldest_missed == 0)
         return;
-    history_count(history, read->client, FIGURE_STALE_READS, 1);
-    history_raise(history, read->client, FIGURE_STALENESS_MILLISECONDS_MAX,
-                  (read->begun - staleness->oldest_missed) / MILLION);
-    history_raise(history, read->client, FIGURE_STALENESS_VERSIONS_MAX, staleness->versions);
+    struct witness witness =
+        witness_of_read(read, FIGURE_STALE_READS, "missed", staleness->missed, now);
+    figure_witness_count(history, witness);
+    witness.figure = FIGURE_STALENESS_MILLISECONDS_MAX;
+    figure_witness_raise(history, witness, (read->begun - staleness->oldest_missed) / MILLION);
+    witness.figure = FIGURE_STALENESS_VERSIONS_MAX;
+    figure_witness_raise(history, witness, staleness->versions);
 }
 
 /* A counter that began with an increment has no id, and is no sign that the key is absent. */
@@ -153,21 +160,24 @@ static void add_unpromised(struct history *history, const struct read_record *re
     if (staleness->oldest_missed == 0 &&
         misses_in_real_time(history, read, read->newest_plain, ids, now)) {
         uint64_t completed = history->writes[read->newest_plain].completed;
-        *staleness = (struct staleness){completed, completed, 1};
+        *staleness = (struct staleness){completed, completed, 1, read->newest_plain};
         report_stale(history, read, ids, read->newest_plain, false, now);
     }
     if (ids->count > 1 || (ids->count == 1 && ids->ids[0] != read->shown.write))
         return;
     struct missed_increments missed = oracle_check_counter_read(history, read, now);
     staleness->newest = missed.newest_at > staleness->newest ? missed.newest_at : staleness->newest;
-    if (staleness->oldest_missed == 0)
+    if (staleness->oldest_missed == 0) {
         staleness->oldest_missed = missed.oldest_at;
+        staleness->missed = missed.oldest;
+    }
     staleness->versions += missed.count;
 }
 
 static void check_freshness(struct history *history, const struct read_record *read,
                             const struct id_set *ids, struct instant now) {
     uint64_t newest = 0, oldest_missed = 0;
+    uint32_t missed = 0;
     bool is_stale = false, is_judged = false;
     for (uint32_t i = 0; i < read->frontier_count; i++) {
         const struct write_record *write = &history->writes[read->frontier[i]];
@@ -178,7 +188,10 @@ static void check_freshness(struct history *history, const struct read_record *r
         is_judged = is_judged || (is_promised && !may_miss(history, read, read->frontier[i], now));
         if (shows(history, read, read->frontier[i], ids, now))
             continue;
-        oldest_missed = oldest_missed == 0 || end < oldest_missed ? end : oldest_missed;
+        if (oldest_missed == 0 || end < oldest_missed) {
+            oldest_missed = end;
+            missed = read->frontier[i];
+        }
         if (write->outcome != WRITE_ACKNOWLEDGED && write->visible >= read->begun)
             continue;
         report_stale(history, read, ids, read->frontier[i], is_promised, now);
@@ -187,20 +200,23 @@ static void check_freshness(struct history *history, const struct read_record *r
     }
     history->figures[FIGURE_READS_AFTER_WRITES] += read->frontier_count > 0 && !read->is_update;
     history->figures[FIGURE_READS_JUDGED] += is_judged;
-    struct staleness staleness = {newest, oldest_missed, 0};
+    struct staleness staleness = {newest, oldest_missed, 0, missed};
     if (oldest_missed != 0)
         add_missed_versions(history, read, ids, &staleness, now);
     add_unpromised(history, read, ids, &staleness, now);
-    measure_staleness(history, read, &staleness);
+    measure_staleness(history, read, &staleness, now);
     if (is_stale && !history->verdict.failed &&
-        history->scenario->expect.modes[ORACLE_REGULAR_READS] == ORACLE_CHECKED)
+        history->scenario->expect.modes[ORACLE_REGULAR_READS] == ORACLE_CHECKED) {
         history->figures[FIGURE_STALE_READS_EXCUSED]++;
+        figure_witness_offer(
+            history, witness_of_read(read, FIGURE_STALE_READS_EXCUSED, "missed", missed, now));
+    }
 }
 
 static void note_session(struct history *history, const struct read_record *read,
                          enum oracle oracle, enum figure figure, uint32_t id, const char *what,
                          struct instant now) {
-    history_count(history, read->client, figure, 1);
+    figure_witness_count(history, witness_of_read(read, figure, what, id, now));
     if (history->scenario->expect.modes[oracle] != ORACLE_CHECKED)
         return;
     struct buffer key = {0};

@@ -121,6 +121,36 @@ static void a_missing_item_is_told_with_the_write_that_had_not_seen_it(void **st
                  30);
 }
 
+/* The write reaches only n1, and the reads ask only n2. */
+static const char SPLIT[] =
+    "name: split\nduration: 4s\ncluster: {nodes: 2, keyspace: {n: 2, r: 1, w: 1}}\n"
+    "faults: [{at: 1s, for: 2s, kind: partition, groups: [n1, n2]}]\n"
+    "clients: [{name: web, count: 2, keys: 2, mix: {get: 1, set: 1}}]\n"
+    "operations: [{at: 500ms, client: web1, node: n1, set: k0},\n"
+    "             {at: 1200ms, client: web1, node: n1, set: k0},\n"
+    "             {at: 1500ms, client: web2, node: n2, get: k0},\n"
+    "             {at: 2000ms, client: web1, node: n2, get: k0},\n"
+    "             {at: 2500ms, client: web2, node: n2, get: k1}]\n";
+
+static void a_bound_on_reads_is_told_by_the_read_that_breaks_it(void **state) {
+    (void)state;
+    static const char *const ROWS[][3] = {
+        {"stale_reads", "web2 > reads k0 at n2: #1", "<== this read missed #2"},
+        {"staleness_milliseconds_max", "web1 > reads k0 at n2: #1", "<== this read missed #2"},
+        {"read_your_writes_broken", "web1 > reads k0 at n2: #1", "read missed its own write #2"},
+        {"reads_empty", "web2 > reads k1 at n2: nothing", "<== this read found no value"}};
+    for (size_t i = 0; i < sizeof ROWS / sizeof ROWS[0]; i++) {
+        char bound[100];
+        (void)snprintf(bound, sizeof bound, "expect: {figures: [{figure: %s, at_most: 0}]}\n",
+                       ROWS[i][0]);
+        const char *before = strstr(ROWS[i][2], "#2") != NULL ? "#2 is acknowledged" : "partitions";
+        assert_tells(story_of(SPLIT, bound),
+                     (const char *[]){before, ROWS[i][1], ROWS[i][2], "counts that read in",
+                                      ROWS[i][0], NULL},
+                     20);
+    }
+}
+
 static void a_failed_request_is_followed_through_its_retries(void **state) {
     (void)state;
     struct buffer story =
@@ -160,6 +190,7 @@ int main(void) {
         cmocka_unit_test(a_missed_objective_follows_one_of_the_requests_that_it_is_about),
         cmocka_unit_test(a_bound_on_an_application_follows_a_case_that_it_counts),
         cmocka_unit_test(a_missing_item_is_told_with_the_write_that_had_not_seen_it),
+        cmocka_unit_test(a_bound_on_reads_is_told_by_the_read_that_breaks_it),
         cmocka_unit_test(a_failed_request_is_followed_through_its_retries),
         cmocka_unit_test(an_outage_is_one_line_even_if_its_requests_are_far_apart),
         cmocka_unit_test(a_bound_that_is_about_no_request_leaves_out_the_start_of_the_cluster),
