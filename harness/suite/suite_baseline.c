@@ -289,7 +289,7 @@ static void explain_links(struct suite *suite) {
         suite_note(
             suite,
             "Note: the hooks found no tests, so commands are not linked to tests. They follow "
-            "pytest, unittest, RSpec, Minitest, Mocha, Jest and go test.");
+            "pytest, unittest, RSpec, Minitest, Mocha, Jest, AVA and go test.");
 }
 
 static bool examine(const struct baseline *baseline) {

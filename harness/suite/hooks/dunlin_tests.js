@@ -1,8 +1,11 @@
-// Tells dunlin-sim when each test of Mocha or Jest begins and ends, and runs only some if it asks.
+// Tells dunlin-sim when each test of Mocha, Jest or AVA begins and ends, and runs only some if it
+// asks.
 "use strict";
 const EventEmitter = require("events");
 const { existsSync, openSync, readFileSync, writeSync } = require("fs");
 const Module = require("module");
+const { relative } = require("path");
+const { setImmediate } = require("timers"); // Tests may replace the global one with a fake.
 
 const log = openSync(process.env.DUNLIN_TEST_LOG || "/dev/null", "a");
 const only = process.env.DUNLIN_TEST_ONLY && process.env.DUNLIN_TEST_ONLY.split("\n");
@@ -87,6 +90,78 @@ function followJest(environment) {
       tell(test.errors.length > 0 ? `fail ${test.errors.flat()[0]}` : "pass");
     }
   };
+}
+
+/**
+ * A test includes its hooks. AVA reports a rejection that nobody handles only when its file ends.
+ * @param {any} runner AVA's Runner of one file, which runs its tests one at a time.
+ */
+function followAva(runner) {
+  const { emit, runTest } = runner;
+  const nameOf = (title) => `${relative(runner.projectDir, runner.file)} › ${title}`;
+  const reasonOf = (error) =>
+    error.originalError?.cause?.message || error.message || error.formattedDetails?.[0]?.label;
+  const rejections = new Map();
+  let reasons = null; // Null between two tests.
+  const end = () => {
+    reasons.push(...rejections.values());
+    tell(reasons.length > 0 ? `fail ${reasons[0] ?? ""}` : "pass");
+    reasons = null;
+    rejections.clear();
+  };
+  const begin = (title) => {
+    tell(`begin ${nameOf(title)}`);
+    reasons = [];
+  };
+  const fail = (title, reason) => {
+    if (reasons) return void reasons.push(reason);
+    begin(title);
+    reasons.push(reason);
+    end();
+  };
+  tell("hook");
+  process.on("unhandledRejection", (error, promise) => rejections.set(promise, error?.message));
+  process.on("rejectionHandled", (promise) => rejections.delete(promise));
+  process.on("uncaughtExceptionMonitor", (error) => fail("an uncaught error", error?.message));
+  process.on("exit", () => {
+    if (reasons || rejections.size > 0) fail("an unhandled rejection", "its file has ended");
+    if (reasons) end();
+  });
+  runner.emit = function (event, state) {
+    if (state?.type === "test-failed" || state?.type === "hook-failed")
+      fail(state.title, reasonOf(state.err));
+    return emit.call(this, event, state);
+  };
+  runner.runTest = async function (task, ...rest) {
+    if (!wants(nameOf(task.title))) {
+      tellIfOmitted(nameOf(task.title));
+      // AVA would fail for a test without a result.
+      this.emit("stateChange", { type: "test-passed", title: task.title, duration: 0, logs: [] });
+      return true;
+    }
+    begin(task.title);
+    const hasPassed = await runTest.call(this, task, ...rest);
+    await new Promise((resolve) => setImmediate(resolve));
+    end();
+    return hasPassed;
+  };
+}
+
+// AVA runs all tests at once unless it gets --serial. Its workers inherit the variable. Their
+// Runner is in an ES module and is handed to nobody, so it is caught as it sets a field.
+if (/\/(ava|ava\/entrypoints\/cli\.m?js)$/.test(process.argv[1])) {
+  process.argv.splice(2, 0, "--serial");
+  process.env.DUNLIN_TEST_IN_AVA = "1";
+} else if (process.env.DUNLIN_TEST_IN_AVA) {
+  delete process.env.DUNLIN_TEST_IN_AVA;
+  Object.defineProperty(Object.prototype, "activeRunnables", {
+    configurable: true,
+    set(value) {
+      Reflect.deleteProperty(Object.prototype, "activeRunnables");
+      this.activeRunnables = value;
+      followAva(this);
+    },
+  });
 }
 
 // `node --test` runs each file in a process, and prints their results in order even if they overlap.

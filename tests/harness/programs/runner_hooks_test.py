@@ -39,6 +39,14 @@ JAVASCRIPT = """describe("shop", () => {
     it(`${n}\\n${"é".repeat(200)}`, () => void require("child_process").execSync(`sh step ${n}`));
 });
 """
+# AVA runs these tests side by side, unless the hook makes it run them in turn.
+AVA = """import test from "ava";
+import {exec} from "node:child_process";
+import {promisify} from "node:util";
+test.skip("later", () => {});
+for (let n = 10; n <= 22; n++)
+  test(String(n), async t => void await t.notThrowsAsync(promisify(exec)(`sh step ${n}`)));
+"""
 GO = """package shop
 import ("os/exec"; "testing")
 func TestLater(t *testing.T) { t.Skip() }
@@ -105,6 +113,29 @@ class Runners(ProgramTest):
     def test_jest(self):
         self.follows("test.js", JAVASCRIPT, MODULES / "jest", "--config", "{}")
 
+    def test_ava(self):
+        (self.directory / "package.json").write_text("{}")
+        (self.directory / "node_modules").symlink_to(MODULES.parent)
+        self.follows("test.mjs", AVA, MODULES / "ava")
+
+    def test_ava_fails_a_test_for_its_hooks_and_for_errors_that_nobody_catches(self):
+        (self.directory / "package.json").write_text("{}")
+        (self.directory / "node_modules").symlink_to(MODULES.parent)
+        (self.directory / "test.mjs").write_text("""import test from "ava";
+            test.afterEach(t => { if (t.title.endsWith("hook")) throw Error("in the hook") });
+            test("hook", t => t.pass());
+            test("rejects", t => { Promise.reject(Error("rejected")); t.pass() });
+            test("passes", t => t.pass());
+            test("throws", () => new Promise(() => setTimeout(() => { throw Error("late") })));""")
+        self.environment |= {"DUNLIN_TEST_LOG": str(self.directory / "log"), "NODE_OPTIONS":
+                             f"--require={ROOT}/harness/suite/hooks/dunlin_tests.js"}
+        subprocess.run([MODULES / "ava"], cwd=self.directory, env=self.environment,
+                       capture_output=True)
+        self.assertEqual(re.findall("(?m)^begin test.mjs › (.*)\n(.*)",
+                                    (self.directory / "log").read_text()),
+                         [("hook", "fail in the hook"), ("rejects", "fail rejected"),
+                          ("passes", "pass"), ("throws", "fail late")])
+
     def test_go(self):
         self.environment |= {"GO111MODULE": "off", "GOCACHE": str(ROOT / "build/go-cache")}
         # With an empty cache, compiling can outlast the patience of virtual time.
@@ -115,7 +146,9 @@ class Runners(ProgramTest):
         hooks = self.directory / "hooks"
         shutil.copytree(ROOT / "harness/suite/hooks", hooks)
         files = {"test_shop.py": PYTHON, "shop.rb": RUBY, "test.js": JAVASCRIPT,
+                 "ava.mjs": AVA, "package.json": "{}",
                  "step": "echo $1 >>begun; test $1 != 12 || touch stop"}
+        (self.directory / "node_modules").symlink_to(MODULES.parent)
         for file, text in files.items():
             (self.directory / file).write_text(text)
         self.environment |= {f"DUNLIN_TEST_{name.upper()}": str(self.directory / name)
@@ -126,7 +159,7 @@ class Runners(ProgramTest):
         for command in (f"{sys.executable} -m pytest -p dunlin_tests", "rspec shop.rb",
                         f"{sys.executable} -m unittest",
                         "ruby -rminitest/autorun shop.rb", f"{MODULES}/mocha",
-                        f"{MODULES}/jest --config {{}}"):
+                        f"{MODULES}/jest --config {{}}", f"{MODULES}/ava ava.mjs"):
             begun = subprocess.check_output(f"""rm -f stop begun; : >log; : >skip
                 {command} >output 2>&1; sed -n 's/^begin //p' log | cut -b -298 >skip
                 rm stop; echo - >>begun
