@@ -5,6 +5,7 @@ site_dir: ../../build/site
 use_directory_urls: false
 theme:
   name: material
+  custom_dir: theme
   font: false  # the theme would load fonts from another host
   palette: {primary: blue grey}
   features: [navigation.tabs]

@@ -38,17 +38,29 @@ const claims = {
     assert.ok(pages.size > 80, `only ${pages.size} pages`);
   },
 
-  async "the search finds tasks, an alert and a setting"(page) {
+  async "the search finds tasks, errors, options and settings as people type them"(page) {
     await page.goto(home());
     await page.click(".md-search__input");
     await page.waitForSelector(".md-search-result__meta:has-text('Type to start')");
     for (const [words, wanted] of [[ "adding a node", "topology" ], [ "DunlinDataLost", "runbook" ],
-                                   [ "sentinel_names", "settings" ],
+                                   [ "sentinel_names", "settings" ], [ "add a node", "topology" ],
+                                   [ "remove a node", "topology" ], [ "-INDOUBT", "symptoms" ],
+                                   [ "--seeds", "command_line" ], [ "cas:", "recipes" ],
+                                   [ "sloppy: false", "guarantee_details" ],
                                    [ "how stale reads", "tradeoff" ]]) {
         await page.fill(".md-search__input", "");
         await page.keyboard.type(words);
         await page.waitForSelector(
             `.md-search-result__item:nth-child(-n+5) a[href*="/${wanted}.html"]`);
+    }
+  },
+
+  async "the tour's commands name files that a clone has"(page) {
+    await page.goto(new URL("try/index.html", home()).href);
+    await page.waitForSelector("pre");
+    for (const command of await page.locator("pre").allTextContents()) {
+      const file = command.match(/(\S+) >mine/)[1];
+      assert.ok(fs.existsSync(path.join(__dirname, "../..", file)), command);
     }
   },
 
