@@ -187,6 +187,7 @@ static int run_all(struct run_options *options) {
         snprintf(lines, sizeof lines, "%s/results.jsonl", directory);
         options->results.settings.lines = lines;
         options->runs.out = directory;
+        options->runs.has_index = true;
     }
     options->runs.sweep = &options->sweep;
     options->runs.known = &options->results.causes;

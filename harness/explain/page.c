@@ -288,6 +288,10 @@ void page_append_data(const struct recording *recording, const struct page_wish 
     struct page_choice choice = page_choice_make(recording, wish);
     json_t *run = json_of_run(recording, &choice);
     json_set(run, "opens", json_of_opening(&choice, wish));
+    if (wish->replay != NULL) {
+        json_set(run, "replay", json_of_text(wish->replay));
+        json_set(run, "hasIndex", json_boolean(wish->has_index));
+    }
     json_t *load =
         recording->load == NULL ? NULL : load_series_json(recording->load, &recording->result);
     if (load != NULL)

@@ -22,6 +22,8 @@ struct page_wish {
     uint64_t at;             /* or NOT_YET */
     const char *view;        /* or null */
     uint64_t since;          /* what happened before is left out */
+    const char *replay;      /* the command for the failure's folder that has the page, or null */
+    bool has_index;          /* whether there is an index.html above that folder */
 };
 static const struct page_wish PAGE_ANY = {.key = KEY_NONE, .at = NOT_YET};
 

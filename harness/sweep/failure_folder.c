@@ -39,6 +39,21 @@ static bool write_scenario(const char *folder, const struct scenario *scenario, 
     return is_written;
 }
 
+static bool write_page(const char *folder, const struct recording *recording,
+                       const struct run_report *report, bool has_index) {
+    struct buffer replay = {0}, text = {0};
+    struct page_wish wish = PAGE_ANY;
+    run_report_append_replay(report, &replay);
+    buffer_put_u8(&replay, 0);
+    wish.replay = (const char *)replay.data;
+    wish.has_index = has_index;
+    page_append(recording, &wish, &text);
+    bool is_written = output_file_write(folder, "page.html", &text);
+    buffer_deinit(&replay);
+    buffer_deinit(&text);
+    return is_written;
+}
+
 static bool write_texts(const char *folder, const struct recording *recording,
                         const struct run_report *report) {
     struct buffer text = {0};
@@ -53,9 +68,6 @@ static bool write_texts(const char *folder, const struct recording *recording,
     buffer_clear(&text);
     story_append(recording, &WHOLE, &text);
     is_written = is_written && output_file_write(folder, "story.txt", &text);
-    buffer_clear(&text);
-    page_append(recording, &PAGE_ANY, &text);
-    is_written = is_written && output_file_write(folder, "page.html", &text);
     buffer_clear(&text);
     run_report_append_line(report, &text);
     run_report_append_failure(report, &text);
@@ -80,7 +92,8 @@ static bool write_exports(const char *directory, const struct recording *recordi
     return output_file_end(trace, trace_path);
 }
 
-bool failure_folder_write(const struct recording *recording, const struct run_report *report) {
+bool failure_folder_write(const struct recording *recording, const struct run_report *report,
+                          bool has_index) {
     struct buffer place = {0};
     run_report_append_place(report, &place);
     buffer_put_u8(&place, 0);
@@ -88,7 +101,9 @@ bool failure_folder_write(const struct recording *recording, const struct run_re
     bool is_written = recording->programs != NULL ? output_private_directory_make(folder)
                                                   : output_directory_make(folder);
     is_written = is_written && write_scenario(folder, recording->scenario, report->seed) &&
-                 write_texts(folder, recording, report) && write_exports(folder, recording);
+                 write_texts(folder, recording, report) &&
+                 write_page(folder, recording, report, has_index) &&
+                 write_exports(folder, recording);
     buffer_deinit(&place);
     return is_written;
 }

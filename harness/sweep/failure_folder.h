@@ -14,8 +14,10 @@
 #include "harness/run/run_report.h"
 #include "harness/scenario/scenario_source.h"
 
-/* Writes the folder that run_report_append_place() names. Returns false after a message. */
-bool failure_folder_write(const struct recording *recording, const struct run_report *report);
+/* Writes the folder that run_report_append_place() names. Its page links to the index above it, if
+ * there is one. Returns false after a message. */
+bool failure_folder_write(const struct recording *recording, const struct run_report *report,
+                          bool has_index);
 /* "." asks whether `folder` is a directory at all. */
 bool failure_folder_has(const char *folder, const char *name);
 /* `path` is such a folder, or any scenario file. `seed` gets the failing seed, or else 1. */

@@ -53,23 +53,27 @@ static bool append_relative_path(const char *folder, const char *target, struct 
 
 static void add_page_and_replay(struct document *to, const struct run_report *report,
                                 const char *folder) {
-    struct buffer place = {0}, path = {0}, command = {0};
+    struct buffer place = {0}, path = {0}, command = {0}, moved = {0};
     if (report->out != NULL)
         run_report_append_place(report, &place);
     buffer_put_u8(&place, 0);
     bool has_folder = append_relative_path(folder, (const char *)place.data, &path);
     buffer_put_u8(&path, 0);
+    run_report_append_replay(report, &command);
     if (has_folder && !report->result.is_real) {
-        text_append(&command, "dunlin-sim replay ");
-        append_shell_word(&command, (const char *)path.data);
-    } else {
-        run_report_append_replay(report, &command);
+        text_append(&moved, "dunlin-sim replay ");
+        append_shell_word(&moved, (const char *)path.data);
     }
     path.size--;
     text_append(&path, "/page.html");
     if (has_folder)
         document_add_link(to, buffer_bytes(&path));
     document_add_code(to, buffer_bytes(&command));
+    if (moved.size > 0) {
+        document_add(to, BLOCK_PARAGRAPH, TONE_PLAIN, "In a copy of this page's folder:");
+        document_add_code(to, buffer_bytes(&moved));
+    }
+    buffer_deinit(&moved);
     buffer_deinit(&place);
     buffer_deinit(&path);
     buffer_deinit(&command);

@@ -149,7 +149,8 @@ static void tell_story(struct assignment *work) {
     report.story = buffer_bytes(&story);
     report.out = work->position->runs->out;
     work->message.has_left =
-        report.out != NULL && failure_folder_write(&work->explained.recording, &report);
+        report.out != NULL &&
+        failure_folder_write(&work->explained.recording, &report, work->position->runs->has_index);
     hand_over(work, buffer_bytes(&story));
     buffer_deinit(&story);
     buffer_deinit(&said);

@@ -21,6 +21,7 @@ struct sweep_runs {
     const struct sweep *sweep;
     uint64_t at_once;
     const char *out; /* directory for what a failed run leaves; null: none */
+    bool has_index;  /* Whether that directory gets an index.html. */
     /* Failures so far: a run is explained when it shows its cause better than these. Null: none
      * is explained. */
     const struct causes *known;

@@ -143,6 +143,19 @@ class Index(InFolder):
             self.assertEqual([Path(folder, unquote(link)).is_file() for link in links],
                              [True] * count)
 
+    def test_its_commands_replay_the_failure_here_and_in_a_copy(self):
+        self.sim("run --seed 7 -o", "my runs", scenario("one", FAST), code=1)
+        here, moved = re.findall(r"(?m)^ *(\S*dunlin-sim replay .*)",
+                                 Path("my runs", "summary.md").read_text())
+        self.assert_in_index("my runs", here, moved)
+        self.assertIn(f'"replay":{json.dumps(here)}',
+                      Path("my runs/one-seed7/page.html").read_text())
+        shutil.copytree("my runs", "copy")
+        path = {"PATH": f"{os.path.dirname(SIM)}:{os.defpath}"}
+        for command, folder in (here, "."), (moved, "copy"):
+            done = subprocess.run(command, shell=True, cwd=folder, env=path, capture_output=True)
+            self.assertEqual(done.returncode, 1, done.stderr)
+
     def test_shards_and_their_merge_have_an_index(self):
         files = scenario("good"), scenario("one", FAST), scenario("two", FAST)
         self.sim("run --seeds 1..4 --shard 1/2 -o out", *files, code=1)
