@@ -58,6 +58,8 @@ static bool read_replicas(struct keyspace_config *config, const char *text,
     }
     keep_quorum(config, &config->r, &config->r_place);
     keep_quorum(config, &config->w, &config->w_place);
+    if (!keyspace_home_is_sound(config))
+        config->home = (struct bytes){0};
     return true;
 }
 
@@ -228,6 +230,10 @@ bool keyspace_config_read(struct keyspace_config *config, const struct keyspace_
         config->dw = most_of(config->n);
     if (!settings_read(&KEYSPACE_TABLE, &rest, config, problem))
         return false;
+    if (!keyspace_home_is_sound(config))
+        return contradicts(
+            problem, "home",
+            "must be one of the data centres in n, as east is in {east: 3, west: 2}");
     if (config->dw_is_w)
         config->dw = config->w;
     if (config->strict && !config->linearizable)
@@ -298,6 +304,7 @@ struct keyspace_config keyspace_config_of_old_cluster(const struct keyspace_conf
     struct keyspace_config old = *config;
     keyspace_take_stored_dw(&old, config->omits_dw ? 0 : config->dw);
     old.sloppy |= config->strict && config->omits_sloppy;
+    old.home = (struct bytes){0};
     return old;
 }
 
@@ -402,6 +409,11 @@ struct keyspace_config keyspace_config_in_change(const struct keyspace_config *b
 const struct setting_row *keyspace_added_row(uint32_t number) {
     CHECK(number < KEYSPACE_ADDED);
     return &ROWS[FIRST_ADDED + number];
+}
+
+bool keyspace_sets_added(const struct keyspace_config *config, uint32_t number) {
+    static const struct keyspace_config ZERO;
+    return !setting_is_equal(keyspace_added_row(number), config, &ZERO);
 }
 
 uint32_t keyspace_added_since(uint32_t number) {

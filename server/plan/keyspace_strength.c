@@ -3,7 +3,7 @@
 #include "engine/base/min_max.h"
 #include "engine/base/text.h"
 
-_Static_assert(KEYSPACE_ADDED == 5, "if the new setting is a guarantee, compare and combine it");
+_Static_assert(KEYSPACE_ADDED == 6, "if the new setting is a guarantee, compare and combine it");
 
 static bool loses_replicas(const struct keyspace_config *now, const struct keyspace_config *next) {
     return next->n < now->n ||
@@ -74,6 +74,7 @@ static void raise_quorums(struct keyspace_config *config, const struct keyspace_
                                             lowers_r(least, config) || lowers_w(least, config))) {
         config->n = least->n;
         config->centres = least->centres;
+        config->home = least->home;
         config->r = least->r;
         config->r_place = least->r_place;
         config->w = least->w;

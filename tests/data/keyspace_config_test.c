@@ -23,7 +23,7 @@ static void later_rows_come_last_and_are_0_by_default(void **state) {
     assert_int_equal(KEYSPACE_TABLE.count - KEYSPACE_ADDED, 11);
     for (uint32_t i = 0; i < KEYSPACE_ADDED; i++) {
         assert_true(keyspace_added_since(i) > PROTOCOL_FIRST);
-        assert_int_equal(setting_number(keyspace_added_row(i), &usual), 0);
+        assert_false(keyspace_sets_added(&usual, i));
     }
 }
 
@@ -74,6 +74,23 @@ in_a_change_numbers_wait_for_the_joint_phase_and_the_stricter_switch_holds(void 
         assert_true(now.strict && !now.sloppy);
         assert_int_equal(now.atomicity, after->atomicity);
     }
+}
+
+static void a_home_is_a_data_centre_with_replicas_and_goes_with_them(void **state) {
+    (void)state;
+    struct keyspace_config away = config_of((struct keyspace_texts){.n = "east: 2, west: 1"}),
+                           config = away;
+    struct setting_problem problem = {0};
+    assert_true(keyspace_config_read(&config, &(struct keyspace_texts){.home = "west"}, &problem));
+    assert_false(keyspace_configs_are_equal(&config, &away));
+    assert_true(keyspace_promises_are_equal(&config, &away));
+    assert_true(keyspace_config_read(&config, &(struct keyspace_texts){.n = "west: 3"}, &problem));
+    assert_true(bytes_equal(config.home, bytes_of_text("west")));
+    assert_true(keyspace_config_read(&config, &(struct keyspace_texts){.n = "east: 3"}, &problem));
+    assert_int_equal(config.home.size, 0);
+    assert_false(keyspace_config_read(&config, &(struct keyspace_texts){.home = "west"}, &problem));
+    assert_string_equal(problem.key, "home");
+    buffer_deinit(&problem.why);
 }
 
 static void a_pattern_as_prefix_is_refused_with_the_right_spelling(void **state) {
@@ -197,6 +214,7 @@ int main(void) {
         cmocka_unit_test(each_setting_makes_a_difference_and_only_some_are_promises),
         cmocka_unit_test(
             in_a_change_numbers_wait_for_the_joint_phase_and_the_stricter_switch_holds),
+        cmocka_unit_test(a_home_is_a_data_centre_with_replicas_and_goes_with_them),
         cmocka_unit_test(a_pattern_as_prefix_is_refused_with_the_right_spelling),
         cmocka_unit_test(linearizable_implies_majorities_and_refuses_what_contradicts_it),
         cmocka_unit_test(dw_follows_w_until_it_is_given_a_number),

@@ -37,7 +37,10 @@ if None in (OLDER, OLD):
 
 
 def keyspaces_of(node):
-    return sorted(node.ask("CLUSTER", "KEYSPACES"))
+    """Without the empty `home`, which the last release does not tell."""
+    rows = node.ask("CLUSTER", "KEYSPACES")
+    return sorted(row[:-1] + [row[-1][:-2]] if row[-1][-2:] == ["home", ""] else row
+                  for row in rows)
 
 
 def without_dw(value):

@@ -48,7 +48,7 @@ static struct keyspace_config *keyspace_at(const struct map_contents *contents, 
 bool map_sets_added(const struct map_contents *contents, uint32_t number) {
     for (uint32_t i = 0; i < count_keyspace_places(contents); i++) {
         const struct keyspace_config *keyspace = keyspace_at(contents, i);
-        if (keyspace != NULL && setting_number(keyspace_added_row(number), keyspace) != 0)
+        if (keyspace != NULL && keyspace_sets_added(keyspace, number))
             return true;
     }
     return false;
@@ -75,6 +75,10 @@ bool map_is_wide(const struct map_contents *contents) {
                    (partition->next.count > REPLICAS_NARROW_MAX);
     }
     return is_wide;
+}
+
+static struct bytes *text_of(const struct setting_row *row, struct keyspace_config *keyspace) {
+    return (struct bytes *)((uint8_t *)keyspace + row->at);
 }
 
 /* Each format has one added setting more than the one before. A map has the first that will do. */
@@ -164,10 +168,15 @@ static void put_change(const struct map_change *change, struct buffer *to) {
 }
 
 static void put_added(const struct map_contents *contents, uint32_t number, struct buffer *to) {
+    const struct setting_row *row = keyspace_added_row(number);
     for (uint32_t i = 0; i < count_keyspace_places(contents); i++) {
-        const struct keyspace_config *keyspace = keyspace_at(contents, i);
-        if (keyspace != NULL)
-            buffer_put_varint(to, setting_number(keyspace_added_row(number), keyspace));
+        struct keyspace_config *keyspace = keyspace_at(contents, i);
+        if (keyspace == NULL)
+            continue;
+        if (row->kind == SETTING_IS_TEXT)
+            buffer_put_bytes(to, *text_of(row, keyspace));
+        else
+            buffer_put_varint(to, setting_number(row, keyspace));
     }
 }
 
@@ -331,10 +340,14 @@ static void take_change(struct reader *from, struct map_change *change) {
 }
 
 static void take_added(struct reader *from, uint32_t number, struct map_contents *contents) {
+    const struct setting_row *row = keyspace_added_row(number);
     for (uint32_t i = 0; i < count_keyspace_places(contents); i++) {
         struct keyspace_config *keyspace = keyspace_at(contents, i);
-        if (keyspace != NULL &&
-            !setting_set_number(keyspace_added_row(number), keyspace, reader_varint(from)))
+        if (keyspace == NULL)
+            continue;
+        if (row->kind == SETTING_IS_TEXT)
+            *text_of(row, keyspace) = take_text(from, MAP_TEXT_MAX);
+        else if (!setting_set_number(row, keyspace, reader_varint(from)))
             from->failed = true;
     }
 }

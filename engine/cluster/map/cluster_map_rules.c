@@ -185,6 +185,8 @@ static const char *fault_of_keyspace(const struct keyspace_config *keyspace) {
         return "n must be the sum of what its data centres have";
     if (keyspace->centres.count == 0 && (keyspace->r_place | keyspace->w_place) != QUORUM_ANYWHERE)
         return "the quorums local and each need an n for each data centre";
+    if (!keyspace_home_is_sound(keyspace))
+        return "home must be one of the data centres in n";
     if (keyspace_linearizable_fault(keyspace) != NULL)
         return keyspace_linearizable_fault(keyspace);
     if (keyspace->key_class >= MAP_CLASSES_MAX)

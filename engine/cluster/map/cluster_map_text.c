@@ -36,7 +36,7 @@ void map_describe_keyspace(const struct keyspace_config *keyspace, struct buffer
     text_append(to, keyspace->siblings == KEYSPACE_ERROR ? ", siblings are errors" : "");
     for (uint32_t i = 0; i < KEYSPACE_ADDED; i++) {
         const struct setting_row *row = keyspace_added_row(i);
-        if (setting_number(row, keyspace) == 0)
+        if (!keyspace_sets_added(keyspace, i))
             continue;
         text_append(to, ", ");
         text_append(to, row->key);

@@ -13,17 +13,17 @@
  * the W replicas tells of it. */
 #include "engine/base/mark.h"
 #include "engine/node/coordinator/coordinator_internal.h"
+#include "engine/node/coordinator/quorum/owner_order.h"
 
-/* The placement's order is the same on every node. */
 uint32_t delete_other_owner(struct node *node, const struct request *request) {
     if (!request->put.is_client_delete || request->put.has_tried_owner)
         return 0;
     const struct quorum *quorum = &request->round.quorum;
-    struct placement placement = placement_in(node, quorum->keyspace, quorum->partition);
+    struct owner_order order = owner_order_of(node, quorum->keyspace, quorum->partition);
     uint32_t candidates = route_owners(node, quorum, request->began) & quorum->readers &
                           quorum_to_forward(quorum) & ~quorum->left_out;
-    for (uint32_t i = 0; i < placement.n; i++) {
-        uint32_t member = placement.list[i], place = quorum_places_of(quorum, member) & candidates;
+    for (uint32_t i = 0; i < order.count; i++) {
+        uint32_t member = order.members[i], place = quorum_places_of(quorum, member) & candidates;
         if (place != 0 && !slow_members_has(node, member) && !forward_watch_is_silent(node, member))
             return is_self(node, member) ? 0 : place;
     }

@@ -23,6 +23,7 @@ static struct keyspace_config copy(struct node *node, const struct keyspace_conf
     struct keyspace_config copied = *config;
     copied.name = arena_copy(&node->memory, config->name);
     copied.prefix = arena_copy(&node->memory, config->prefix);
+    copied.home = arena_copy(&node->memory, config->home);
     for (uint32_t i = 0; i < config->centres.count; i++)
         copied.centres.list[i].name = arena_copy(&node->memory, config->centres.list[i].name);
     return copied;

@@ -233,10 +233,28 @@ struct memory {
     struct map_contents contents;
 };
 
+/* An older cluster would ignore the setting, also after its version is raised. */
+static bool names_no_home(const struct node_config *config, struct buffer *why) {
+    for (uint32_t i = 0; i < config->keyspace_count; i++) {
+        if (config->keyspaces[i].home.size == 0)
+            continue;
+        append_format(why,
+                      "keyspaces[%u].home: needs the cluster's version 14. Run `dunlin cluster "
+                      "upgrade`, and then set it with `dunlin cluster keyspace`",
+                      i);
+        return false;
+    }
+    return true;
+}
+
 /* `map` is the cluster's, or null if only the memory tells of a first one. */
 static bool agrees(const struct node_config *config, const struct memory *memory,
                    const struct map_contents *map, bool is_first, struct buffer *why) {
     uint32_t version = memory->version == 0 && is_first && map ? map->protocol : memory->version;
+    bool is_old = memory->version != 0 && memory->version < PROTOCOL_DEFAULTS &&
+                  (map == NULL || map->protocol < PROTOCOL_DEFAULTS);
+    if (is_old && !names_no_home(config, why))
+        return false;
     struct keyspace_list before =
         list_of(memory->contents.keyspaces, memory->contents.keyspace_count, is_first);
     struct keyspace_list as_before = list_of_file(config, version, is_first);

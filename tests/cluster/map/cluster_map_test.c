@@ -72,6 +72,32 @@ static void only_a_map_that_sets_an_atomicity_has_format_2_and_needs_version_7(v
     cluster_map_destroy(map);
 }
 
+static void a_home_is_stored_as_a_text_and_needs_version_14(void **state) {
+    (void)state;
+    struct cluster_map *map = sample_full_map();
+    struct map_contents contents = *cluster_map_contents(map);
+    struct map_change change = {.kind = MAP_KEYSPACE, .keyspace = keyspace_config_default()};
+    struct keyspace_texts texts = {.n = "east: 2, west: 1", .dw = "1", .home = "west"};
+    struct buffer problem = {0};
+    assert_true(keyspace_config_read(&change.keyspace, &texts, &(struct setting_problem){0}));
+    contents.staged = &change;
+    contents.staged_count = 1;
+    contents.protocol = PROTOCOL_DIRECTORIES;
+    assert_null(cluster_map_make(&contents, &problem));
+    buffer_put_u8(&problem, 0);
+    assert_non_null(strstr((const char *)problem.data, "home needs the cluster's version 14"));
+    contents.protocol = PROTOCOL_DEFAULTS;
+    struct cluster_map *raised = cluster_map_make(&contents, &problem);
+    assert_int_equal(cluster_map_bytes(raised).data[0], 7);
+    assert_true(keyspace_configs_are_equal(&cluster_map_contents(raised)->staged[0].keyspace,
+                                           &change.keyspace));
+    change.keyspace.home = bytes_of_text("north");
+    assert_null(cluster_map_make(&contents, &problem));
+    buffer_deinit(&problem);
+    cluster_map_destroy(raised);
+    cluster_map_destroy(map);
+}
+
 static void a_map_that_is_cut_or_flipped_anywhere_is_refused(void **state) {
     (void)state;
     struct cluster_map *map = sample_full_map();
@@ -370,6 +396,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_map_comes_back_from_its_bytes),
         cmocka_unit_test(only_a_map_that_sets_an_atomicity_has_format_2_and_needs_version_7),
+        cmocka_unit_test(a_home_is_stored_as_a_text_and_needs_version_14),
         cmocka_unit_test(a_map_that_is_cut_or_flipped_anywhere_is_refused),
         cmocka_unit_test(a_flipped_map_with_a_right_checksum_does_no_harm),
         cmocka_unit_test(each_fault_is_told_in_a_sentence),

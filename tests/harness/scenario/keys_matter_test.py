@@ -90,6 +90,8 @@ CHANGES = """
 - [keyspace, cluster.keyspaces.0, {cluster: {databases: 16, keyspaces: [{prefix: p, n: 1}]}}, {database: 1}]
 - [keyspace, cluster.keyspace, {clients: [{mix: {setnx: 1}}]}, {atomicity: refuse}]
 - [keyspace, cluster.keyspace, {}, {linearizable: true}]
+- [keyspace, cluster.keyspace, {clients: [{mix: {incr: 1}}], cluster: {keyspace: {n: {east: 2, west: 1}},
+    node_settings: [{nodes: all, datacentre: east}, {nodes: n3, datacentre: west}]}}, {home: west}]
 - [keyspace, cluster.keyspaces.0, {cluster: {keyspaces: [{prefix: p, n: 1}]}}, {prefix: k}]
 - [store, cluster.store, {}, {sync: always, sync_interval: 100ms, memtable: 4KiB, cache: 0, block: 512, log_segment: 4KiB,
     log_allocate: false, log_spares: 0, filter_bits_per_key: 0, compression: none}]

@@ -81,6 +81,7 @@ static const char KEYSPACE_HELP[] =
     "The main settings (`dunlin settings` explains all):\n"
     "  prefix=TEXT, database=NUMBER  which keys it has\n"
     "  n=3                           replicas of each key\n"
+    "  n=east:3,west:2, home=east    replicas in each data centre, and where updates run\n"
     "  r=2, w=2                      replicas that a read and a write wait for\n"
     "  dw=0                          for a cache: writes do not wait for the disk. Default: dw=w\n"
     "  strict=true                   reads see every acknowledged write, whatever fails\n"

@@ -19,6 +19,8 @@ static uint32_t print_settings(FILE *file, const redisReply *settings) {
     for (size_t i = 0; i + 1 < settings->elements; i += 2) {
         bool is_name = i == 0;
         struct bytes value = reply_bytes(settings->element[i + 1]);
+        if (value.size == 0 && strcmp(settings->element[i]->str, "home") == 0)
+            continue;
         buffer_clear(&word);
         text_append(&word, is_name ? "keyspace" : settings->element[i]->str);
         text_append(&word, is_name ? " " : "=");
