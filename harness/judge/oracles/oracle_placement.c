@@ -89,6 +89,25 @@ static void add_unnamed(const struct history *history, const uint16_t *members,
         *placed = all;
 }
 
+/* The most copies that any keyspace names in each data centre. */
+static struct centres find_named(const struct scenario_cluster *cluster) {
+    struct centres all = {0};
+    for (uint32_t i = 0; i < cluster->node.keyspace_count; i++) {
+        const struct centres *named = &cluster->keyspaces[i].centres;
+        for (const struct centre *centre = named->list; centre < named->list + named->count;
+             centre++) {
+            uint32_t at = 0;
+            while (at < all.count && !bytes_equal(all.list[at].name, centre->name))
+                at++;
+            if (at < CENTRES_MAX && centre->n > all.list[at].n) {
+                all.list[at] = *centre;
+                all.count = at < all.count ? all.count : (uint8_t)(at + 1);
+            }
+        }
+    }
+    return all;
+}
+
 /* Where some keyspace names data centres, each place of the list belongs to one, and a plain n
  * takes the first places. So its copies can only be spread within their own data centres. */
 static struct keyspace_config as_placed(const struct history *history,
@@ -97,13 +116,10 @@ static struct keyspace_config as_placed(const struct history *history,
                                         const uint16_t *owners, uint32_t owner_count,
                                         const struct keyspace_config *keyspace) {
     struct keyspace_config placed = *keyspace;
-    uint32_t most_named = 0;
-    for (uint32_t i = 0; i < cluster->node.keyspace_count; i++) {
-        const struct centres *named = &cluster->keyspaces[i].centres;
-        if (keyspace->centres.count == 0 && named->count > placed.centres.count)
-            placed.centres = *named;
-        most_named = centres_total(named) > most_named ? centres_total(named) : most_named;
-    }
+    struct centres named = find_named(cluster);
+    uint32_t most_named = centres_total(&named);
+    if (keyspace->centres.count == 0)
+        placed.centres = named;
     bool exceeds_named = placed.centres.count > 0 && owner_count > most_named;
     for (uint32_t i = 0; keyspace->centres.count == 0 && i < placed.centres.count; i++) {
         uint16_t inside[SCENARIO_NODES_MAX];
