@@ -384,6 +384,7 @@ add_python_test(docs/example_client server/tools/example_client_test.py ${dunlin
 set_tests_properties(docs/example_client PROPERTIES LABELS deep)
 add_python_test(server/many_nodes_test server/tools/many_nodes_test.py ${dunlin})
 add_python_test(server/data_centres_test server/tools/data_centres_test.py ${dunlin})
+add_python_test(server/regional_keyspaces_test server/tools/regional_keyspaces_test.py ${dunlin})
 add_python_test(server/auto_commit_test server/tools/auto_commit_test.py ${dunlin})
 add_python_test(server/join_test server/tools/join_test.py ${dunlin})
 add_python_test(server/hosts_files_test server/tools/hosts_test.py ${dunlin} Files)

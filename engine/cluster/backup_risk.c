@@ -132,7 +132,8 @@ static void choose_quorum(const struct evidence *evidence, uint32_t n, struct wr
 }
 
 static void find_holders(const struct evidence *evidence, const struct map_owners *owners,
-                         uint32_t n, struct writes *writes) {
+                         struct writes *writes) {
+    uint32_t n = owners->count;
     const struct map_contents *map = evidence->contents;
     const struct partition_evidence *partition = &evidence->partitions[writes->partition];
     uint32_t others = writes->has_moved ? map->member_count : partition->list.count;
@@ -290,10 +291,10 @@ static void note_risk(struct evidence *evidence, const struct writes *writes) {
     }
 }
 
-static void judge_writes(struct evidence *evidence, const struct map_owners *owners,
+static void judge_writes(struct evidence *evidence, const struct map_owners *all,
                          struct writes *writes) {
-    uint32_t n = min_u32(writes->keyspace->n, owners->count);
-    choose_quorum(evidence, n, writes);
+    struct map_owners owners = map_owners_of(all, writes->keyspace);
+    choose_quorum(evidence, owners.count, writes);
     uint32_t count;
     const struct keyspace_config *targets = map_target_keyspaces(evidence->contents, &count);
     uint32_t key_class =
@@ -302,7 +303,7 @@ static void judge_writes(struct evidence *evidence, const struct map_owners *own
         evidence->known[key_class * evidence->contents->partition_count + writes->partition];
     writes->has_moved =
         timestamp_is_later(evidence->partitions[writes->partition].move_until, writes->known);
-    find_holders(evidence, owners, n, writes);
+    find_holders(evidence, &owners, writes);
     if (!absent_may_have_copies(evidence, writes))
         return;
     for (uint32_t i = 0; i < writes->holders.count; i++)

@@ -119,8 +119,8 @@ bool centres_nest(const struct centres *left, const struct centres *right) {
 }
 
 const char CENTRES_DO_NOT_NEST[] =
-    "n: another keyspace has more replicas in one data centre and fewer in another one. Of two "
-    "keyspaces, one must have at least as many as the other in each data centre";
+    "n: another keyspace has more replicas in one data centre and fewer in another one. That needs "
+    "the cluster's version 14: run `dunlin cluster upgrade` first";
 
 void centres_complain(struct buffer *problem, const struct centre *centre, uint32_t hosts) {
     text_append(problem, hosts == 0   ? "no member is"

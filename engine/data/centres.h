@@ -3,10 +3,6 @@
  *     n: {east: 3, west: 2}       in a file; here by the names of the data centres
  *     n: 3                        anywhere: no entry at all
  *
- * All keyspaces of a cluster use the beginnings of one list of owners for each partition
- * (spread.h). So of two keyspaces that name data centres, the smaller one must fit into
- * the larger one: {east: 2, west: 1} fits into {east: 3, west: 2}, and {west: 3} does not.
- *
  *     struct centres centres;
  *     if (centres_parse(bytes_of_text("{east: 3, west: 2}"), &centres))
  *         -> centres_total(&centres) 5, centres_n(&centres, bytes_of_text("west")) 2
@@ -54,7 +50,7 @@ bool centres_equal(const struct centres *left, const struct centres *right);
 /* Whether one of them has, in every data centre, at least as many replicas as the other. */
 bool centres_nest(const struct centres *left, const struct centres *right);
 
-/* Why a cluster cannot have such keyspaces. */
+/* Why a cluster below version 14 cannot have keyspaces that do not nest. */
 extern const char CENTRES_DO_NOT_NEST[];
 /* "there are only 2 hosts in data centre west, for 3 replicas" */
 void centres_complain(struct buffer *problem, const struct centre *centre, uint32_t hosts);

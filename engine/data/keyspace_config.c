@@ -1,6 +1,5 @@
 #include "engine/data/keyspace_config.h"
 
-#include "engine/base/bits.h"
 #include "engine/base/min_max.h"
 #include "engine/base/text.h"
 
@@ -333,26 +332,6 @@ struct keyspace_config keyspace_config_raised(const struct keyspace_config *conf
         raised.former = plain_terms_of(&plain);
     }
     return raised;
-}
-
-/* --- wide keyspaces --------------------------------------------------------------------------- */
-
-/* A narrow n has class n - 1. Wide ones take the classes that are left, the least n first. */
-uint8_t keyspace_first_class(const struct keyspace_config *keyspaces, uint32_t count, uint8_t n) {
-    if (n <= REPLICAS_NARROW_MAX)
-        return (uint8_t)(n - 1);
-    uint32_t used = 0; /* bit i: some keyspace has n = i + 1, and that is less */
-    for (uint32_t i = 0; i < count; i++) {
-        if (keyspaces[i].n >= 1 && keyspaces[i].n < n && keyspaces[i].n <= REPLICAS_MAX)
-            used |= 1U << (keyspaces[i].n - 1);
-    }
-    uint32_t earlier = bits_count(used >> REPLICAS_NARROW_MAX);
-    uint32_t key_class = 0;
-    for (; key_class < KEYSPACE_CLASSES_MAX; key_class++) {
-        if ((used >> key_class & 1) == 0 && earlier-- == 0)
-            break;
-    }
-    return (uint8_t)key_class;
 }
 
 /* --- changes ---------------------------------------------------------------------------------- */

@@ -53,6 +53,8 @@ bool node_awaits_mark(const struct node *node);
 /* From now on, its directory needs no founding mark. */
 bool node_is_durably_confirmed(const struct node *node);
 const struct ring *node_ring(const struct node *node);
+/* The same lists, with the owners of the key's keyspace first. */
+const struct ring *node_ring_of(const struct node *node, struct bytes key);
 /* Of the cluster's map that the node goes by; 1 until it is changed for the first time. */
 uint64_t node_map_version(const struct node *node);
 /* The version that limits what the node sends and stores; 0 until a new node has found it out. */

@@ -13,25 +13,37 @@ static uint32_t count_of(const struct spread *spread, uint64_t centre) {
     return count;
 }
 
-/* One more position for each data centre in turn, until this list has all that it wants. */
-static void take_list(struct spread *spread, const struct centres *list) {
-    for (uint32_t round = 1; round <= CENTRE_REPLICAS_MAX; round++) {
-        for (uint32_t i = 0; i < list->count; i++) {
-            uint64_t centre = hash64(list->list[i].name);
-            if (list->list[i].n >= round && count_of(spread, centre) < round) {
-                CHECK(spread->count < PLACEMENT_COPIES_MAX);
-                spread->centre[spread->count++] = centre;
-            }
+/* Of the data centres in which a list of this total still lacks its replica number `round`, the one
+ * with the least name; null when there is none. */
+static const struct centre *find_lacking(const struct spread *spread,
+                                         const struct centres *const *lists, uint32_t count,
+                                         uint32_t total, uint32_t round) {
+    const struct centre *least = NULL;
+    for (uint32_t i = 0; i < count; i++) {
+        uint32_t named = centres_total(lists[i]) == total ? lists[i]->count : 0;
+        for (const struct centre *centre = lists[i]->list; centre < lists[i]->list + named;
+             centre++) {
+            if (centre->n >= round && count_of(spread, hash64(centre->name)) < round &&
+                (least == NULL || bytes_compare(centre->name, least->name) < 0))
+                least = centre;
         }
     }
+    return least;
 }
 
+/* The smallest lists come first, and their data centres get one more position each in turn. Stored
+ * maps rely on this order, because they do not say which positions a keyspace has. */
 void spread_init(struct spread *spread, const struct centres *const *lists, uint32_t count) {
     *spread = (struct spread){0};
     for (uint32_t total = 1; total <= CENTRE_REPLICAS_MAX; total++) {
-        for (uint32_t i = 0; i < count; i++) {
-            if (centres_total(lists[i]) == total)
-                take_list(spread, lists[i]);
+        for (uint32_t round = 1; round <= total; round++) {
+            const struct centre *centre;
+            while ((centre = find_lacking(spread, lists, count, total, round)) != NULL) {
+                spread->overflows = spread->count == PLACEMENT_COPIES_MAX;
+                if (spread->overflows)
+                    return;
+                spread->centre[spread->count++] = hash64(centre->name);
+            }
         }
     }
 }

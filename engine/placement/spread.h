@@ -4,9 +4,10 @@
  *     keyspaces {east: 1, west: 1} and {east: 3, west: 2}     positions   e w | e w e
  *     beside them one with n: 3                               has the first three: e w e
  *
- * So each keyspace has its keys on the first n of the list, as it has without data centres. Within
- * a data centre the owners are chosen as if it were a cluster by itself: spread over racks, then
- * over hosts, and evenly. What happens in one data centre moves nothing in another.
+ * A data centre has as many positions as any keyspace wants there, and key_places.h says which of
+ * them a keyspace uses. Within a data centre the owners are chosen as if it were a cluster by
+ * itself: spread over racks, then over hosts, and evenly. What happens in one data centre moves
+ * nothing in another.
  *
  *     struct spread spread;
  *     spread_init(&spread, lists, count);            // of the keyspaces; count 0: no data centres
@@ -21,9 +22,10 @@
 struct spread {
     uint64_t centre[PLACEMENT_COPIES_MAX]; /* hashes of names, by position */
     uint32_t count;                        /* 0: no keyspace names data centres */
+    bool overflows;                        /* They want more positions than there can be. */
 };
 
-/* Any two of the lists nest. Those without an entry do not matter. */
+/* The order of the lists does not matter, nor do those without an entry. */
 void spread_init(struct spread *spread, const struct centres *const *lists, uint32_t count);
 
 /* As ring_build() does, where no keyspace names data centres. */

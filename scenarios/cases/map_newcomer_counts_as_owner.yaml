@@ -3,8 +3,8 @@
 # Made by dunlin-sim shrink from scenarios/topology/newcomer_owns_nothing.yaml, seed 1. It failed by
 # figures: reads_failed of the run is 1, and at most 0 is expected
 # proof: engine/node/core/keyspaces.c
-# - struct key_class counts = {least(keyspace->before.n, node->ring.owners),
-# + struct key_class counts = {least(keyspace->before.n, node->ring.list_size),
+# - & key_places_first(node->ring.owners);
+# + & key_places_first(node->ring.list_size);
 name: map_newcomer_counts_as_owner
 duration: 1114ms
 cluster: {nodes: 2, founders: 1, keyspace: {n: 2, r: 2, w: 2, sloppy: false, dw: 0}}

@@ -1,5 +1,4 @@
 /* What the rows of a keyspace's settings must keep, and what follows from them. */
-#include "engine/base/bits.h"
 #include "engine/data/keyspace_config.h"
 
 #include <setjmp.h>
@@ -108,25 +107,6 @@ static void a_pattern_as_prefix_is_refused_with_the_right_spelling(void **state)
     }
 }
 
-static void up_to_eight_different_n_get_classes_of_their_own(void **state) {
-    (void)state;
-    for (uint32_t set = 1; set < 1 << REPLICAS_MAX; set += 7) {
-        struct keyspace_config keyspaces[REPLICAS_MAX];
-        uint32_t count = 0, classes = 0;
-        for (uint8_t n = REPLICAS_MAX; n >= 1; n--) {
-            if ((set >> (n - 1) & 1) != 0)
-                keyspaces[count++].n = n;
-        }
-        for (uint32_t i = 0; i < count; i++) {
-            uint8_t n = keyspaces[i].n, key_class = keyspace_first_class(keyspaces, count, n);
-            assert_true(n > REPLICAS_NARROW_MAX || key_class == n - 1);
-            classes |= 1U << key_class;
-        }
-        assert_int_equal(classes >> KEYSPACE_CLASSES_MAX, count > KEYSPACE_CLASSES_MAX);
-        assert_true(count > KEYSPACE_CLASSES_MAX || bits_count(classes) == count);
-    }
-}
-
 static void linearizable_implies_majorities_and_refuses_what_contradicts_it(void **state) {
     (void)state;
     struct keyspace_config config =
@@ -220,7 +200,6 @@ int main(void) {
         cmocka_unit_test(dw_follows_w_until_it_is_given_a_number),
         cmocka_unit_test(strict_implies_what_it_needs_and_raising_corrects_what_contradicts_it),
         cmocka_unit_test(in_an_old_cluster_a_file_means_what_it_meant),
-        cmocka_unit_test(up_to_eight_different_n_get_classes_of_their_own),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

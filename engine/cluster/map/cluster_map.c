@@ -6,6 +6,9 @@
 #include "engine/cluster/map/cluster_map_codec.h"
 #include "engine/cluster/map/cluster_map_rules.h"
 #include "engine/cluster/peer_message.h"
+#include "engine/placement/key_places.h"
+
+_Static_assert((int)MAP_KEYSPACES_MAX <= (int)KEY_PLACES_KEYSPACES_MAX, "all get their places");
 
 struct cluster_map {
     struct buffer bytes; /* the texts of the contents lie here */
@@ -26,6 +29,8 @@ struct cluster_map *cluster_map_decode(struct bytes bytes, struct buffer *proble
         cluster_map_destroy(map);
         return NULL;
     }
+    key_places_give(map->contents.keyspaces, map->contents.keyspace_count);
+    key_places_give(map->contents.next_keyspaces, map->contents.next_keyspace_count);
     map->digest = hash64(buffer_bytes(&map->bytes));
     return map;
 }
@@ -132,6 +137,13 @@ const struct keyspace_config *map_target_keyspaces(const struct map_contents *ma
     bool changes = map->next_keyspace_count > 0;
     *count = changes ? map->next_keyspace_count : map->keyspace_count;
     return changes ? map->next_keyspaces : map->keyspaces;
+}
+
+struct map_owners map_owners_of(const struct map_owners *all,
+                                const struct keyspace_config *keyspace) {
+    struct map_owners own = {0};
+    own.count = key_places_pick(key_places(keyspace), all->members, all->count, own.members);
+    return own;
 }
 
 const struct map_owners *map_partition_target(const struct map_partition *partition) {

@@ -80,8 +80,8 @@ static inline bool map_member_is_absent(const struct map_member *member) {
 /* What the ring needs to know of the member. */
 struct ring_member map_member_on_ring(const struct map_member *member);
 
-/* Members by their place in the map, the first owner first. A keyspace with n replicas has its keys
- * on the first n. */
+/* Members by their place in the map, the first owner first. A keyspace has its keys on some of
+ * them: map_owners_of(). */
 struct map_owners {
     uint16_t members[MAP_OWNERS_MAX];
     uint8_t count;
@@ -186,6 +186,10 @@ static inline uint32_t map_class_of(const struct map_contents *map, struct bytes
     const struct keyspace_config *targets = map_target_keyspaces(map, &count);
     return map_keyspace_of(targets, count, key)->key_class;
 }
+/* Those of a partition's owners that have the keyspace's keys. Present owners go with a present
+ * keyspace, and next ones with a target keyspace. */
+struct map_owners map_owners_of(const struct map_owners *all,
+                                const struct keyspace_config *keyspace);
 /* Where the partition's data will be in the end: its next owners, or those that it has. */
 const struct map_owners *map_partition_target(const struct map_partition *partition);
 /* Whether the partition is on its way to its next owners. It is not before all newcomers among them

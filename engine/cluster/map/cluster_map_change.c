@@ -9,6 +9,7 @@
 #include "engine/cluster/map/cluster_map_plan.h"
 #include "engine/cluster/map/cluster_map_rules.h"
 #include "engine/cluster/map/member_address.h"
+#include "engine/placement/key_places.h"
 
 static struct cluster_map *refuse(struct buffer *problem, const char *sentence) {
     text_append(problem, sentence);
@@ -92,9 +93,8 @@ struct cluster_map *cluster_map_found(const struct map_contents *founding, struc
         complete(&draft.members[i]);
         draft.members[i].standing = STANDING_SERVING;
     }
-    for (uint32_t i = 0; i < draft.keyspace_count; i++)
-        draft.keyspaces[i].key_class =
-            keyspace_first_class(draft.keyspaces, draft.keyspace_count, draft.keyspaces[i].n);
+    if (draft.keyspace_count <= MAP_KEYSPACES_MAX) /* More are refused below. */
+        key_places_found(draft.keyspaces, draft.keyspace_count);
     map_draft_arrange(&draft);
     if (!map_terms_are_valid(&draft, problem)) {
         map_draft_deinit(&draft);

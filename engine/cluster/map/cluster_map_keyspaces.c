@@ -1,6 +1,7 @@
 #include "engine/cluster/map/cluster_map_keyspaces.h"
 
 #include "engine/base/text.h"
+#include "engine/placement/key_places.h"
 
 /* --- setting ---------------------------------------------------------------------------------- */
 
@@ -60,46 +61,46 @@ void map_draft_set_keyspace(struct map_contents *draft, const struct keyspace_co
 
 /* --- classes ---------------------------------------------------------------------------------- */
 
-struct copy_counts {
-    uint8_t now, next;
+struct copy_places {
+    uint16_t now, next;
 };
 
-static struct copy_counts counts_of(const struct map_contents *draft,
+static struct copy_places places_of(const struct map_contents *draft,
                                     const struct keyspace_config *next) {
     const struct keyspace_config *now =
         map_keyspace_at(draft->keyspaces, draft->keyspace_count, keyspace_scope(next));
-    return (struct copy_counts){now->n, next->n};
+    return (struct copy_places){key_places(now), key_places(next)};
 }
 
-static bool are_equal(struct copy_counts left, struct copy_counts right) {
+static bool are_equal(struct copy_places left, struct copy_places right) {
     return left.now == right.now && left.next == right.next;
 }
 
 /* Whether all keys of each class still have the same owners. */
 static bool classes_hold(const struct map_contents *draft) {
-    struct copy_counts classes[MAP_CLASSES_MAX] = {0};
+    struct copy_places classes[MAP_CLASSES_MAX] = {0};
     for (uint32_t i = 0; i < draft->next_keyspace_count; i++) {
         const struct keyspace_config *next = &draft->next_keyspaces[i];
-        struct copy_counts counts = counts_of(draft, next);
-        struct copy_counts *known = &classes[next->key_class];
-        if (known->now != 0 && !are_equal(*known, counts))
+        struct copy_places places = places_of(draft, next);
+        struct copy_places *known = &classes[next->key_class];
+        if (known->now != 0 && !are_equal(*known, places))
             return false;
-        *known = counts;
+        *known = places;
     }
     return true;
 }
 
 static bool file_anew(struct map_contents *draft) {
-    struct copy_counts classes[MAP_CLASSES_MAX];
+    struct copy_places classes[MAP_CLASSES_MAX];
     uint8_t count = 0;
     for (uint32_t i = 0; i < draft->next_keyspace_count; i++) {
-        struct copy_counts counts = counts_of(draft, &draft->next_keyspaces[i]);
+        struct copy_places places = places_of(draft, &draft->next_keyspaces[i]);
         uint8_t at = 0;
-        while (at < count && !are_equal(classes[at], counts))
+        while (at < count && !are_equal(classes[at], places))
             at++;
         if (at == MAP_CLASSES_MAX)
             return false;
-        classes[at] = counts;
+        classes[at] = places;
         count = at == count ? (uint8_t)(count + 1) : count;
         draft->next_keyspaces[i].key_class = at;
     }
@@ -140,9 +141,11 @@ void map_draft_take_next_keyspaces(struct map_contents *draft) {
 }
 
 bool map_draft_settle_keyspaces(struct map_contents *draft, struct buffer *problem) {
-    if (draft->next_keyspace_count == 0)
+    /* Too many are left to the rules of the map. */
+    if (draft->next_keyspace_count == 0 || draft->next_keyspace_count > MAP_KEYSPACES_MAX)
         return true;
     arrange(draft->next_keyspaces, draft->next_keyspace_count);
+    key_places_give(draft->next_keyspaces, draft->next_keyspace_count);
     if (!classes_hold(draft) && !file_anew(draft)) {
         text_append(problem, "keyspaces would have too many different n, before and after the "
                              "change: change some of them later");

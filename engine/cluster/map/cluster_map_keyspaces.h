@@ -7,8 +7,8 @@
  * Names, and what is done with concurrent values, need no such care: they change at once.
  *
  * Sums over keys are filed by class: keys with the same owners, now and later, are in one
- * (engine/node/core/key_class.h). A keyspace keeps its class when its n changes, unless another one
- * in the class keeps its n: then all keys are filed anew.
+ * (engine/node/core/key_class.h). A keyspace keeps its class when its places change, unless another
+ * one in the class gets other places than it does: then all keys are filed anew.
  *
  *     map_draft_set_keyspace(&draft, &change->keyspace);
  *     if (!map_draft_settle_keyspaces(&draft, &problem)) ...

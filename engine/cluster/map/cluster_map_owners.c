@@ -2,28 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/base/memory.h"
-#include "engine/placement/spread.h"
-
-/* A partition has as many owners as the keyspace that wants the most. */
-static uint32_t owners_wanted(const struct map_contents *draft) {
-    uint32_t wanted = 1, count;
-    const struct keyspace_config *keyspaces = map_target_keyspaces(draft, &count);
-    for (uint32_t i = 0; i < count; i++)
-        wanted = keyspaces[i].n > wanted ? keyspaces[i].n : wanted;
-    return wanted;
-}
-
-static struct spread spread_of(const struct map_contents *draft) {
-    struct spread spread;
-    const struct centres *lists[MAP_KEYSPACES_MAX];
-    uint32_t count;
-    const struct keyspace_config *keyspaces = map_target_keyspaces(draft, &count);
-    CHECK(count <= MAP_KEYSPACES_MAX);
-    for (uint32_t i = 0; i < count; i++)
-        lists[i] = &keyspaces[i].centres;
-    spread_init(&spread, lists, count);
-    return spread;
-}
+#include "engine/placement/key_places.h"
 
 /* Who has the member's partitions from now on: itself, or the newcomer that replaces it. */
 static struct bytes heir_of(const struct map_contents *draft, struct bytes name) {
@@ -141,6 +120,16 @@ static void move_for_idle_leavers(struct map_contents *draft) {
     draft->partitions[0].since = draft->version;
 }
 
+/* A partition has as many owners as all keyspaces together have places. */
+static void decide(const struct map_contents *draft, const struct ring_member *members,
+                   uint32_t member_count, const struct owners *former, struct owners *next) {
+    uint32_t count;
+    const struct keyspace_config *keyspaces = map_target_keyspaces(draft, &count);
+    struct spread spread = key_places_spread(keyspaces, count);
+    spread_decide(&spread, next, members, member_count, draft->partition_count,
+                  key_places_count(keyspaces, count), former);
+}
+
 void map_draft_place(struct map_contents *draft, const struct map_contents *before) {
     struct ring_member *staying = memory_allocate(draft->member_count * sizeof *staying);
     uint16_t *places = memory_allocate(draft->member_count * sizeof *places);
@@ -161,9 +150,7 @@ void map_draft_place(struct map_contents *draft, const struct map_contents *befo
     bool has_other_promises =
         any_keyspace_is_staged(draft) &&
         (promises_change(draft) || (before != NULL && promises_change(before)));
-    struct spread spread = spread_of(draft);
-    spread_decide(&spread, &next, staying, count, draft->partition_count, owners_wanted(draft),
-                  before == NULL ? NULL : &former);
+    decide(draft, staying, count, before == NULL ? NULL : &former, &next);
     for (uint32_t i = 0; i < draft->partition_count; i++) {
         struct map_partition *partition = &draft->partitions[i];
         const uint16_t *list = placement_owners(&next, i);

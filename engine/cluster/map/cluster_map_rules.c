@@ -5,6 +5,7 @@
 #include "engine/base/text.h"
 #include "engine/cluster/map/cluster_map_codec.h"
 #include "engine/data/stored_formats.h"
+#include "engine/placement/key_places.h"
 
 static bool complain(struct buffer *problem, const char *sentence) {
     text_append(problem, sentence);
@@ -139,11 +140,22 @@ static const char *fault_of_target(const struct map_contents *contents, const ui
     return NULL;
 }
 
+/* Keyspaces that nest make do with a shorter list. Of others, one could be left without a place. */
+static uint32_t fewest_owners(const struct keyspace_config *keyspaces, uint32_t count) {
+    bool nest = key_places_find_unnested(keyspaces, count) == count;
+    return nest ? 0 : key_places_spread(keyspaces, count).count;
+}
+
 static bool partitions_are_valid(const struct map_contents *contents, const uint64_t *hosts,
                                  struct buffer *problem) {
     uint32_t count = contents->partition_count;
     if (count == 0 || count > MAP_PARTITIONS_MAX || (count & (count - 1)) != 0)
         return complain(problem, "the number of partitions must be a power of two up to 16384");
+    uint32_t fewest = fewest_owners(contents->keyspaces, contents->keyspace_count);
+    uint32_t fewest_then =
+        contents->next_keyspace_count == 0
+            ? fewest
+            : fewest_owners(contents->next_keyspaces, contents->next_keyspace_count);
     for (uint32_t i = 0; i < count; i++) {
         const struct map_partition *partition = &contents->partitions[i];
         const char *fault = partition->owners.count == 0 ? "it has no replica" : NULL;
@@ -160,6 +172,8 @@ static bool partitions_are_valid(const struct map_contents *contents, const uint
             fault = fault_of_target(contents, hosts, target);
         if (fault == NULL && target->count != map_partition_target(contents->partitions)->count)
             fault = "it has more or fewer replicas than the others";
+        if (fault == NULL && (partition->owners.count < fewest || target->count < fewest_then))
+            fault = "it has fewer replicas than the keyspaces name";
         if (fault != NULL)
             return complain_about_partition(problem, i, fault);
     }
@@ -211,7 +225,8 @@ static bool keyspaces_are_valid(const struct keyspace_config *keyspaces, uint32_
         if (order > 0)
             return complain(problem, "the keyspaces are not in the order of their prefixes");
     }
-    return true;
+    return key_places_count(keyspaces, count) <= MAP_OWNERS_MAX ||
+           complain(problem, KEY_PLACES_TOO_MANY);
 }
 
 /* Hosts of members that stay. */
@@ -250,12 +265,13 @@ static bool centres_are_valid(const struct map_contents *contents, struct buffer
     for (uint32_t i = 0; i < count; i++) {
         if (!centres_have_room(contents, &keyspaces[i], problem))
             return false;
-        for (uint32_t j = 0; j < i; j++) {
-            if (!centres_nest(&keyspaces[j].centres, &keyspaces[i].centres))
-                return complain_about(problem, "keyspace", keyspaces[i].name, CENTRES_DO_NOT_NEST);
-        }
     }
-    return true;
+    /* Founders make the first map before they know their version. No older one has such a file. */
+    if (contents->protocol >= PROTOCOL_DEFAULTS || contents->version == 1)
+        return true;
+    uint32_t odd = key_places_find_unnested(keyspaces, count);
+    return odd == count ||
+           complain_about(problem, "keyspace", keyspaces[odd].name, CENTRES_DO_NOT_NEST);
 }
 
 /* --- what is planned, and what was ------------------------------------------------------------ */

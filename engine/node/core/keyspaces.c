@@ -1,8 +1,10 @@
 #include "engine/node/core/keyspaces.h"
 
+#include "engine/base/bits.h"
 #include "engine/base/hash.h"
 #include "engine/cluster/map/cluster_map_codec.h"
 #include "engine/node/core/core.h"
+#include "engine/placement/key_places.h"
 
 static uint8_t least(uint32_t left, uint32_t right) {
     return (uint8_t)(left < right ? left : right);
@@ -29,21 +31,21 @@ static struct keyspace_config copy(struct node *node, const struct keyspace_conf
     return copied;
 }
 
-static uint8_t greatest(uint8_t left, uint8_t right) {
-    return left > right ? left : right;
-}
-
 static uint8_t fewest(uint8_t known, uint8_t other) {
     return known == 0 ? other : least(known, other);
 }
 
+static struct key_class class_of(uint16_t was, uint16_t will) {
+    return (struct key_class){(uint8_t)bits_count(was), (uint8_t)bits_count(will), was, will};
+}
+
 static void add_to_class(struct node *node, const struct keyspace *keyspace) {
-    struct key_class counts = {least(keyspace->before.n, node->ring.owners),
-                               least(keyspace->after.n, node->ring.list_size)};
+    uint16_t was = key_places(&keyspace->before) & key_places_first(node->ring.owners);
+    uint16_t will = key_places(&keyspace->after) & key_places_first(node->ring.list_size);
+    struct key_class counts = class_of(was, will);
     struct key_class *any = &node->classes[KEYS_ANY], *all = &node->classes[KEYS_ALL];
     node->classes[keyspace->key_class] = counts;
-    any->before = greatest(any->before, counts.before);
-    any->after = greatest(any->after, counts.after);
+    *any = class_of(any->was | was, any->will | will);
     all->before = fewest(all->before, counts.before);
     all->after = fewest(all->after, counts.after);
 }
@@ -57,6 +59,18 @@ static void publish(struct node *node, uint32_t count) {
     placement_changed(node);
 }
 
+void keyspaces_follow_ring(struct node *node) {
+    node->class_rings[KEYS_ANY] = node->class_rings[KEYS_ALL] = &node->ring;
+    for (uint32_t i = 0; i < KEY_CLASSES; i++) {
+        bool is_first = key_places_are_first(node->classes[i].was);
+        node->class_rings[i] = is_first ? &node->ring : &node->reordered_rings[i];
+        if (is_first)
+            ring_deinit(&node->reordered_rings[i]);
+        else
+            key_places_build_ring(node->classes[i].was, &node->ring, &node->reordered_rings[i]);
+    }
+}
+
 void keyspaces_take(struct node *node, const struct keyspace_terms *terms, uint32_t count,
                     bool is_joint) {
     memset(node->classes, 0, sizeof node->classes);
@@ -68,14 +82,17 @@ void keyspaces_take(struct node *node, const struct keyspace_terms *terms, uint3
         insert(node, i, &keyspace);
         add_to_class(node, &keyspace);
     }
+    keyspaces_follow_ring(node);
     publish(node, count);
 }
 
 static void take_first(struct node *node, const struct keyspace_config *configs, uint32_t count) {
     struct keyspace_terms terms[NODE_KEYSPACES_MAX];
+    struct keyspace_config placed[NODE_KEYSPACES_MAX];
+    memcpy(placed, configs, count * sizeof *configs);
+    key_places_found(placed, count);
     for (uint32_t i = 0; i < count; i++)
-        terms[i] = (struct keyspace_terms){configs[i], configs[i],
-                                           keyspace_first_class(configs, count, configs[i].n)};
+        terms[i] = (struct keyspace_terms){placed[i], placed[i], placed[i].key_class};
     keyspaces_take(node, terms, count, false);
 }
 

@@ -21,6 +21,8 @@ void keyspaces_take_configured(struct node *node, const struct keyspace_config *
 /* `is_joint`: reads keep the promises after the change already (moving.h). */
 void keyspaces_take(struct node *node, const struct keyspace_terms *terms, uint32_t count,
                     bool is_joint);
+/* After the ring has changed while the keyspaces stay. */
+void keyspaces_follow_ring(struct node *node);
 /* Under the first map, a file means what it meant to the release that founded the cluster. True
  * if other keyspaces are in force now. */
 bool keyspaces_follow_founding(struct node *node, bool may_be_new);

@@ -1,14 +1,34 @@
 #include "engine/node/core/layout.h"
 
+#include "engine/base/bits.h"
 #include "engine/base/hash.h"
 #include "engine/base/memory.h"
 #include "engine/base/text.h"
 #include "engine/placement/fallbacks.h"
-#include "engine/placement/spread.h"
+#include "engine/placement/key_places.h"
 
 /* Also the version of how slots, tokens and lists are computed: other rules are another layout. */
 enum { LAYOUT_RING = 1, LAYOUT_BALANCED = 2 };
 enum { PARTITIONS_MAX = 16384, VNODES_MAX = 1024 };
+
+static struct spread spread_of(const struct layout *layout) {
+    struct spread spread;
+    const struct centres *lists[NODE_KEYSPACES_MAX];
+    for (uint32_t i = 0; i < layout->keyspace_count; i++)
+        lists[i] = &layout->keyspaces[i].centres;
+    spread_init(&spread, lists, layout->keyspace_count);
+    return spread;
+}
+
+/* False when the keyspaces need too many. */
+static bool give_places(struct layout *layout) {
+    struct spread spread = spread_of(layout);
+    for (uint32_t i = 0; i < layout->keyspace_count; i++) {
+        struct layout_keyspace *keyspace = &layout->keyspaces[i];
+        keyspace->places = key_places_in(&spread, &keyspace->centres, keyspace->n);
+    }
+    return !spread.overflows;
+}
 
 void layout_of_config(const struct node_config *config, struct layout *layout) {
     *layout = (struct layout){
@@ -30,6 +50,7 @@ void layout_of_config(const struct node_config *config, struct layout *layout) {
                                                             .n = keyspace->n,
                                                             .centres = keyspace->centres};
     }
+    (void)give_places(layout); /* node_config_is_valid() refuses too many */
 }
 
 static struct bytes host_of(const struct member_config *member) {
@@ -112,7 +133,7 @@ static bool take_keyspaces(struct reader *from, struct layout *layout) {
             return false;
         keyspace->n = (uint8_t)n;
     }
-    return true;
+    return give_places(layout);
 }
 
 static bool take_all(struct reader *from, struct layout *layout) {
@@ -210,11 +231,15 @@ bool layout_counts_alike(const struct layout *left, const struct layout *right) 
     return find_other_n(left, right, &keys) == NULL && find_other_n(right, left, &keys) == NULL;
 }
 
-uint8_t layout_greatest_n(const struct layout *layout) {
-    uint8_t greatest = 0;
+uint8_t layout_owner_count(const struct layout *layout) {
+    uint32_t places = 0;
     for (uint32_t i = 0; i < layout->keyspace_count; i++)
-        greatest = layout->keyspaces[i].n > greatest ? layout->keyspaces[i].n : greatest;
-    return greatest;
+        places |= layout->keyspaces[i].places;
+    return (uint8_t)bits_count(places);
+}
+
+uint16_t layout_places_at(const struct layout *layout, struct key_scope keys) {
+    return find_keyspace(layout, keys)->places;
 }
 
 /* Changes few of the ring's owners. It balances eight copies at least, so that up to there the
@@ -222,7 +247,7 @@ uint8_t layout_greatest_n(const struct layout *layout) {
 static void balance(const struct layout *layout, const struct spread *spread,
                     const struct ring_member *members, const struct ring *ring,
                     struct ring *balanced) {
-    uint32_t wanted = replicas_sized_for(layout_greatest_n(layout));
+    uint32_t wanted = replicas_sized_for(layout_owner_count(layout));
     uint32_t copies = ring->list_size < wanted ? ring->list_size : wanted;
     /* The lists of members whose weights have not changed would be kept as they are. */
     struct ring_member *unweighted = memory_allocate(ring->member_count * sizeof *unweighted);
@@ -265,15 +290,6 @@ static struct ring_member *ring_members(const struct layout *layout) {
     return members;
 }
 
-static struct spread spread_of(const struct layout *layout) {
-    struct spread spread;
-    const struct centres *lists[NODE_KEYSPACES_MAX];
-    for (uint32_t i = 0; i < layout->keyspace_count; i++)
-        lists[i] = &layout->keyspaces[i].centres;
-    spread_init(&spread, lists, layout->keyspace_count);
-    return spread;
-}
-
 void layout_balance_ring(const struct layout *layout, const struct ring *tokens,
                          struct ring *balanced) {
     struct ring_member *members = ring_members(layout);
@@ -286,7 +302,7 @@ void layout_build_ring(const struct layout *layout, struct ring *ring) {
     struct ring_member *members = ring_members(layout);
     struct spread spread = spread_of(layout);
     spread_build_ring(&spread, ring, members, layout->member_count, layout->partitions,
-                      layout->vnodes, layout_greatest_n(layout));
+                      layout->vnodes, layout_owner_count(layout));
     if (layout->is_balanced)
         balance(layout, &spread, members, ring, ring);
     memory_release(members);

@@ -1,7 +1,7 @@
 /* layout: everything that decides where a key lives, in a form that can be kept with the data and
  * told to others.
  *
- *     key --slot--> partition --ring--> preference list --n of its keyspace--> owners
+ *     key --slot--> partition --ring--> preference list --places of its keyspace--> owners
  *
  *     version u8 (1; 2 when balanced), partitions varint, vnodes varint
  *     members     count varint, then each by id: name, weight varint, host, rack, datacentre
@@ -31,6 +31,7 @@ struct layout_keyspace {
     struct bytes name;
     uint8_t n;
     struct centres centres;
+    uint16_t places; /* engine/placement/key_places.h */
 };
 
 struct layout {
@@ -50,7 +51,10 @@ MUST_USE bool layout_decode(struct bytes from, struct layout *layout);
 void layout_deinit(struct layout *layout);
 
 uint64_t layout_digest(const struct layout *layout);
-uint8_t layout_greatest_n(const struct layout *layout);
+/* How many owners a partition has for all keyspaces together, if there are hosts enough. */
+uint8_t layout_owner_count(const struct layout *layout);
+/* The places in a partition's list of the keyspace that has these keys. */
+uint16_t layout_places_at(const struct layout *layout, struct key_scope keys);
 /* True when both give every key the same number of replicas. */
 bool layout_counts_alike(const struct layout *left, const struct layout *right);
 void layout_build_ring(const struct layout *layout, struct ring *ring);

@@ -2,6 +2,7 @@
 
 #include "engine/base/memory.h"
 #include "engine/node/core/node_config.h"
+#include "engine/placement/key_places.h"
 
 static bool has(const struct moving_list *list, uint16_t member) {
     for (uint32_t i = 0; i < list->size; i++) {
@@ -19,10 +20,6 @@ static void append(struct moving_list *list, const uint16_t *members, uint32_t c
     }
 }
 
-static uint8_t least(uint8_t left, uint8_t right) {
-    return left < right ? left : right;
-}
-
 /* The places that these members have. */
 static uint32_t places_of(const struct moving_list *list, const uint16_t *members, uint32_t count) {
     uint32_t places = 0;
@@ -35,17 +32,21 @@ static uint32_t places_of(const struct moving_list *list, const uint16_t *member
 
 static void fill(struct moving_list *list, enum moving_phase phase,
                  const struct moving_owners *owners, struct key_class n) {
-    *list = (struct moving_list){.before = least(n.before, owners->before_count),
-                                 .after = least(n.after, owners->after_count)};
+    uint16_t before[MOVING_OWNERS_MAX], after[MOVING_OWNERS_MAX];
+    uint32_t was = n.was != 0 ? n.was : key_places_first(n.before);
+    uint32_t will = n.will != 0 ? n.will : key_places_first(n.after);
+    *list = (struct moving_list){
+        .before = key_places_pick(was, owners->before, owners->before_count, before),
+        .after = key_places_pick(will, owners->after, owners->after_count, after)};
     bool is_joint = phase == MOVING_JOINT;
     if (is_joint)
-        append(list, owners->after, list->after);
-    append(list, owners->before, list->before);
-    append(list, owners->after, list->after);
+        append(list, after, list->after);
+    append(list, before, list->before);
+    append(list, after, list->after);
     list->owners = list->size;
     list->readers = is_joint ? list->after : list->before;
-    list->was = places_of(list, owners->before, list->before);
-    list->will = places_of(list, owners->after, list->after);
+    list->was = places_of(list, before, list->before);
+    list->will = places_of(list, after, list->after);
 }
 
 /* The ring keeps fallbacks off the hosts of the former owners, but knows nothing of the next. */

@@ -3,6 +3,7 @@
 #include "engine/base/text.h"
 #include "engine/data/ring.h"
 #include "engine/node/core/budget.h"
+#include "engine/placement/key_places.h"
 
 #define AS_NODE_ROW(...) SETTING_AS_ROW(node_config, __VA_ARGS__)
 static const struct setting_row GENERAL[] = {GENERAL_SETTINGS(AS_NODE_ROW)};
@@ -75,8 +76,7 @@ static bool keeps_bounds(const struct setting_table *table, const void *config,
     return good;
 }
 
-/* Whether the data centres of the keyspace have hosts enough, and its replicas fit beside those of
- * the keyspaces before it. */
+/* Whether the data centres of the keyspace have hosts enough. */
 static bool centres_are_valid(const struct node_config *config, uint32_t index,
                               struct buffer *problem) {
     const struct centres *centres = &config->keyspaces[index].centres;
@@ -88,13 +88,26 @@ static bool centres_are_valid(const struct node_config *config, uint32_t index,
         centres_complain(problem, &centres->list[i], hosts);
         return false;
     }
-    for (uint32_t i = 0; i < index; i++) {
-        if (centres_nest(&config->keyspaces[i].centres, centres))
-            continue;
-        tell_keyspace(problem, index, ".");
-        return complain(problem, CENTRES_DO_NOT_NEST);
-    }
     return true;
+}
+
+static bool keyspaces_fit_together(const struct node_config *config, struct buffer *problem) {
+    struct keyspace_config placed[NODE_KEYSPACES_MAX];
+    uint32_t count = config->keyspace_count;
+    if (key_places_count(config->keyspaces, count) > REPLICAS_MAX)
+        return complain(problem, "keyspaces: " KEY_PLACES_TOO_MANY);
+    memcpy(placed, config->keyspaces, count * sizeof *placed);
+    key_places_found(placed, count);
+    for (uint32_t i = 0; i < count; i++) {
+        if (placed[i].key_class == KEYSPACE_CLASSES_MAX)
+            return complain(problem, "keyspaces: together they may have at most 8 different n");
+    }
+    uint32_t odd = key_places_find_unnested(placed, count);
+    if (odd == count || config->protocol_newest == 0 ||
+        config->protocol_newest >= PROTOCOL_DEFAULTS)
+        return true;
+    tell_keyspace(problem, odd, ".");
+    return complain(problem, CENTRES_DO_NOT_NEST);
 }
 
 /* Whether its keys would lie where they do without it. */
@@ -119,9 +132,6 @@ static bool keyspaces_are_valid(const struct node_config *config, struct buffer 
         if (!keeps_bounds(&KEYSPACE_TABLE, keyspace, problem) ||
             !centres_are_valid(config, i, problem))
             return false;
-        if (keyspace_first_class(config->keyspaces, config->keyspace_count, keyspace->n) ==
-            KEYSPACE_CLASSES_MAX)
-            return complain(problem, "keyspaces: together they may have at most 8 different n");
         if (keyspace->new_clusters_only && !can_be_left_out(config, keyspace)) {
             tell_keyspace(problem, i,
                           ": new_clusters_only needs a prefix, and the same n as the keyspaces "
@@ -133,8 +143,9 @@ static bool keyspaces_are_valid(const struct node_config *config, struct buffer 
                 return complain(problem, "keyspaces: two have the same prefix");
         }
     }
-    return has_default ||
-           complain(problem, "keyspaces: one must have the empty prefix, for all other keys");
+    if (!has_default)
+        return complain(problem, "keyspaces: one must have the empty prefix, for all other keys");
+    return keyspaces_fit_together(config, problem);
 }
 
 /* A host stands in one place: copies could not be spread over places that burn together. */

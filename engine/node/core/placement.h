@@ -1,7 +1,7 @@
 /* placement: where a key lives.
  *
  *     key --its prefix--> keyspace: n
- *     key --slot--> partition --ring--> preference list: the first n are owners
+ *     key --slot--> partition --ring--> preference list of the keyspace: the first n are owners
  *
  *     struct placement place = placement_of(node, key);
  *     if (place.self_is_owner) ...

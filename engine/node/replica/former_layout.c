@@ -7,6 +7,7 @@
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/records.h"
 #include "engine/node/replica/replica_state.h"
+#include "engine/placement/key_places.h"
 
 static struct bytes data_name(void) {
     return bytes_of_text("the data in this directory");
@@ -36,26 +37,35 @@ static uint32_t place_of(const struct layout *layout, const struct ring *ring, u
     return place;
 }
 
-/* Whether all of the n owners but one are owners still. Two at once might have been the two that
- * acknowledged a write. */
-static bool keeps_owners(const struct node *node, uint16_t partition, uint8_t n) {
+/* Whether the member owns the keys of the scope in the partition. */
+static bool owns(const struct layout *layout, const struct ring *ring, uint16_t partition,
+                 struct key_scope keys, uint64_t id) {
+    uint32_t place = place_of(layout, ring, partition, id);
+    return place < ring->list_size && (layout_places_at(layout, keys) >> place & 1) != 0;
+}
+
+/* Whether all owners of the keyspace but one are owners still. Two at once might have been the two
+ * that acknowledged a write. */
+static bool keeps_owners(const struct node *node, uint16_t partition,
+                         const struct layout_keyspace *keyspace) {
     const struct former_layout *former = &node->replica->former;
-    const uint16_t *list = ring_preference(&former->ring, partition);
-    uint32_t before = ring_owner_count(&former->ring, n);
+    uint16_t owners[RING_LIST_MAX];
+    uint32_t before = key_places_pick(keyspace->places, ring_preference(&former->ring, partition),
+                                      former->ring.list_size, owners);
     uint32_t kept = 0;
     for (uint32_t i = 0; i < before; i++)
-        kept += place_of(&node->layout, &node->ring, partition,
-                         member_id(&former->layout, list[i])) < ring_owner_count(&node->ring, n);
+        kept += owns(&node->layout, &node->ring, partition, keyspace->scope,
+                     member_id(&former->layout, owners[i]));
     return kept >= 1 && kept + 1 >= before;
 }
 
 static uint32_t count_moved(const struct node *node) {
+    const struct layout *former = &node->replica->former.layout;
     uint32_t moved = 0;
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
         bool keeps = true;
-        for (uint32_t i = 0; keeps && i < node->replica->former.layout.keyspace_count; i++)
-            keeps = keeps_owners(node, (uint16_t)partition,
-                                 node->replica->former.layout.keyspaces[i].n);
+        for (uint32_t i = 0; keeps && i < former->keyspace_count; i++)
+            keeps = keeps_owners(node, (uint16_t)partition, &former->keyspaces[i]);
         moved += !keeps;
     }
     return moved;
@@ -64,11 +74,11 @@ static uint32_t count_moved(const struct node *node) {
 bool former_layout_owned(const struct node *node, uint16_t partition) {
     const struct former_layout *former = &node->replica->former;
     uint64_t self = node->member_ids[node->self];
-    uint32_t before = place_of(&former->layout, &former->ring, partition, self);
     uint32_t now = place_of(&node->layout, &node->ring, partition, self);
     for (uint32_t i = 0; i < former->layout.keyspace_count; i++) {
-        uint8_t n = former->layout.keyspaces[i].n;
-        if (now < n && before >= ring_owner_count(&former->ring, n))
+        struct key_scope keys = former->layout.keyspaces[i].scope;
+        if (((uint32_t)layout_places_at(&node->layout, keys) >> now & 1) != 0 &&
+            !owns(&former->layout, &former->ring, partition, keys, self))
             return false;
     }
     return true;
@@ -85,7 +95,7 @@ bool former_layout_was_single(const struct node *node) {
 
 /* With the second host, quorums no longer shrink to one replica. */
 static bool gets_more_replicas(const struct node *node) {
-    uint8_t n = layout_greatest_n(&node->layout);
+    uint8_t n = layout_owner_count(&node->layout);
     return ring_owner_count(&node->replica->former.ring, n) == 1 &&
            ring_owner_count(&node->ring, n) > 1;
 }

@@ -72,7 +72,7 @@ void run_place_keys(struct run *run) {
         history_full_key(run->history, key, &text);
         uint16_t partition =
             partition_of_slot(slot_of_key(buffer_bytes(&text)), ring->partition_count);
-        const uint16_t *list = ring_preference(ring, partition);
+        const uint16_t *list = ring_preference(node_ring_of(node, buffer_bytes(&text)), partition);
         uint32_t n = node_keyspace_of(node, buffer_bytes(&text))->n;
         for (uint32_t i = 0; i < n && i < ring->owners; i++)
             run->owners[(size_t)key * NODE_REPLICAS_MAX + i] =

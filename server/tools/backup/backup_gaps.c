@@ -3,6 +3,7 @@
 #include "engine/base/text.h"
 #include "engine/data/entry_key.h"
 #include "engine/data/node_record.h"
+#include "engine/placement/key_places.h"
 #include "server/tools/backup/transfer.h"
 
 #include <inttypes.h>
@@ -102,7 +103,7 @@ static const struct keyspace_config *lacking_at(const struct backup_gaps *gaps,
     }
     for (uint32_t i = 0; i < map->keyspace_count; i++) {
         const struct keyspace_config *keyspace = &map->keyspaces[i];
-        unsigned own = (1u << (keyspace->n < replicas->count ? keyspace->n : replicas->count)) - 1;
+        unsigned own = key_places(keyspace) & key_places_first(replicas->count);
         unsigned gone = (damaged | replicas->absent | replicas->out_of_sync) & own;
         uint32_t hints =
             (uint32_t)__builtin_popcount(replicas->absent & ~own) + replicas->absent_others;

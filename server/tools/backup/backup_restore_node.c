@@ -25,18 +25,22 @@ struct move {
     uint64_t member; /* its id */
 };
 
+static struct map_owners owners_of(const struct map_contents *map, uint32_t partition,
+                                   struct key_scope key) {
+    return map_owners_of(&map->partitions[partition].owners,
+                         map_keyspace_at(map->keyspaces, map->keyspace_count, key));
+}
+
 /* A cluster with few hosts has fewer replicas than its keyspaces ask for. */
 static uint32_t n_of(const struct map_contents *map, uint32_t partition, struct key_scope key) {
-    uint32_t n = map_keyspace_at(map->keyspaces, map->keyspace_count, key)->n;
-    return n < map->partitions[partition].owners.count ? n
-                                                       : map->partitions[partition].owners.count;
+    return owners_of(map, partition, key).count;
 }
 
 static bool owns(const struct map_contents *map, uint64_t member, uint32_t partition,
                  struct key_scope key) {
-    const struct map_owners *owners = &map->partitions[partition].owners;
-    for (uint32_t i = 0; i < n_of(map, partition, key); i++) {
-        if (map->members[owners->members[i]].id == member)
+    struct map_owners owners = owners_of(map, partition, key);
+    for (uint32_t i = 0; i < owners.count; i++) {
+        if (map->members[owners.members[i]].id == member)
             return true;
     }
     return false;

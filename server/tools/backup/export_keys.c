@@ -342,11 +342,10 @@ static bool note_doubts(struct member_links *links, struct doubt *doubts, bool i
     return true;
 }
 
-/* A damaged one of the first `n` owners if none of them is beyond doubt, else MAP_MEMBER_NONE. */
-static uint16_t damaged_owner(const struct map_owners *owners, uint32_t n,
-                              const struct doubt *doubts) {
+/* A damaged one of the owners if none of them is beyond doubt, else MAP_MEMBER_NONE. */
+static uint16_t damaged_owner(const struct map_owners *owners, const struct doubt *doubts) {
     uint16_t damaged = MAP_MEMBER_NONE;
-    for (uint32_t i = 0; i < n && i < owners->count; i++) {
+    for (uint32_t i = 0; i < owners->count; i++) {
         const struct doubt *doubt = &doubts[owners->members[i]];
         if (doubt->is_damaged)
             damaged = owners->members[i];
@@ -362,7 +361,9 @@ static bool has_listed_all(const struct member_links *links, const struct doubt 
         return transfer_say("keys may be missing: the members have changed. Export again");
     for (uint32_t k = 0; k < map->keyspace_count; k++) {
         for (uint32_t i = 0; i < map->partition_count; i++) {
-            uint16_t owner = damaged_owner(&map->partitions[i].owners, map->keyspaces[k].n, doubts);
+            struct map_owners owners =
+                map_owners_of(&map->partitions[i].owners, &map->keyspaces[k]);
+            uint16_t owner = damaged_owner(&owners, doubts);
             if (owner != MAP_MEMBER_NONE)
                 return transfer_say("keys may be missing: the disk of %s has lost some, and no "
                                     "other replica is known to be sound. Export again when no "

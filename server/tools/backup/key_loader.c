@@ -141,11 +141,13 @@ static void dial(struct key_loader *loader) {
 
 /* The first owner, or else the next member with a connection that has not turned a key away. Any
  * node serves any key. */
-static uint32_t route(const struct key_loader *loader, struct bytes key) {
+static uint32_t route(const struct key_loader *loader, struct key_name key) {
     const struct member_links *links = loader->links;
     const struct map_contents *map = cluster_map_contents(links->client.map);
-    uint16_t partition = partition_of_slot(slot_of_name(key), map->partition_count);
-    uint32_t owner = map->partitions[partition].owners.members[0];
+    uint16_t partition = partition_of_slot(slot_of_name(key.name), map->partition_count);
+    const struct keyspace_config *keyspace =
+        map_keyspace_at(map->keyspaces, map->keyspace_count, key_scope_of(key));
+    uint32_t owner = map_owners_of(&map->partitions[partition].owners, keyspace).members[0];
     for (uint32_t i = 0; i < 2 * links->count; i++) {
         uint32_t member = (owner + i) % links->count;
         bool has_tried_all = i >= links->count;
@@ -204,7 +206,7 @@ static void send_batch(struct key_loader *loader) {
         struct write *write = &batch->writes.items[i];
         if (write->state != WRITE_DUE)
             continue;
-        write->member = route(loader, key_of(batch, write));
+        write->member = route(loader, (struct key_name){key_of(batch, write), write->database});
         struct client *node = &loader->links->items[write->member].node;
         write->is_sent = !write->asks_first || finds_key_absent(loader, node, write);
         if (write->is_sent && node->connection != NULL)

@@ -233,6 +233,13 @@ static void nobody_in_the_north(void) {
 }
 static void torn_centres(void) {
     place("s", "{east: 2}", "{east: 1, west: 1}");
+    spoiled.version = 2;
+}
+static void too_many_places(void) {
+    place("s", "{east: 8}", "{west: 8}");
+}
+static void places_without_owners(void) {
+    place("s", "{east: 3}", "{west: 1}");
 }
 static void same_prefix(void) {
     place("", "{east: 2}", "{east: 2}");
@@ -264,6 +271,8 @@ static const struct {
     {too_few_hosts_in_the_west, "keyspace shop: there is only 1 host in data centre west, for 2"},
     {nobody_in_the_north, "keyspace shop: no member is in data centre north, for 1 replica."},
     {torn_centres, CENTRES_DO_NOT_NEST},
+    {too_many_places, "may add up to 15"},
+    {places_without_owners, "partition 0: it has fewer replicas than the keyspaces name"},
     {same_prefix, "keyspace shop: another one has the same prefix"},
 };
 

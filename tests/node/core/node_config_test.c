@@ -124,6 +124,7 @@ static void too_far(struct sample *sample) {
     set(&sample->keyspaces[0], &(struct keyspace_texts){.n = "{east: 2}"});
 }
 static void torn_apart(struct sample *sample) {
+    sample->config.protocol_newest = PROTOCOL_DIRECTORIES;
     sample->config.keyspace_count = 2;
     sample->keyspaces[1].prefix = bytes_of_text("a");
     set(&sample->keyspaces[0], &(struct keyspace_texts){.n = "{east: 1}"});

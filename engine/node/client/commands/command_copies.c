@@ -78,7 +78,7 @@ static void put_keyspaces(struct session *session, struct buffer *out) {
     for (uint32_t i = 0; i < session->config->keyspace_count; i++) {
         const struct keyspace_config *keyspace = &session->config->keyspaces[i];
         bool is_of_one = keyspace->database != SCOPE_ALL_DATABASES;
-        resp_put_map(out, session->protocol, 16U + is_of_one);
+        resp_put_map(out, session->protocol, 16U + is_of_one + (keyspace->places != 0));
         put_field(out, "name", keyspace->name);
         put_field(out, "prefix", keyspace->prefix);
         if (is_of_one) {
@@ -97,13 +97,16 @@ static void put_keyspaces(struct session *session, struct buffer *out) {
         put_figure(out, "w_place", keyspace->w_place);
         put_figure(out, "best_effort", keyspace_allows_best_effort(keyspace));
         put_figure(out, "datacentres", keyspace->centres.count);
+        if (keyspace->places != 0)
+            put_figure(out, "places", keyspace->places);
         put_figure(out, "linearizable", keyspace->linearizable);
         resp_put_text(out, "settings");
         put_keyspace_settings(session, keyspace, out);
     }
 }
 
-/* The preference list of each partition: its owners, and then who stands in for them. */
+/* The preference list of each partition: its owners, and then who stands in for them. A keyspace
+ * has the first n, or those in its `places`. */
 static void put_preferences(struct session *session, uint32_t from, uint32_t to,
                             struct buffer *out) {
     const struct node *node = session->node;

@@ -30,9 +30,14 @@ enum health slots_health(const struct slot_view *view, uint32_t member) {
     return health == HEALTH_SLOW ? HEALTH_SOUND : health;
 }
 
+/* Slots follow the default keyspace. */
+static const struct ring *ring_of_slots(const struct node *node) {
+    return node_ring_of(node, (struct bytes){0});
+}
+
 uint32_t slots_rank(const struct slot_view *view, uint16_t partition,
                     uint16_t members[RING_LIST_MAX]) {
-    const struct ring *ring = node_ring(view->node);
+    const struct ring *ring = ring_of_slots(view->node);
     const uint16_t *list = ring_preference(ring, partition);
     uint32_t n = node_keyspace_of(view->node, (struct bytes){0})->n, count = 0;
     struct candidate ranked[RING_LIST_MAX];
@@ -105,7 +110,7 @@ static bool has_host_asked(const struct session *session) {
 
 /* A client keeps the slots that it got while one member was away, because they still work. */
 static bool may_be_own_slot(struct session *session, uint16_t partition) {
-    const struct ring *ring = node_ring(session->node);
+    const struct ring *ring = ring_of_slots(session->node);
     const uint16_t *list = ring_preference(ring, partition);
     uint32_t self = node_self(session->node);
     if (list[0] == self)

@@ -3,6 +3,7 @@
 #include "engine/base/memory.h"
 #include "engine/node/coordinator/quorum/smallest_cut.h"
 #include "engine/node/core/partition_owners.h"
+#include "engine/placement/key_places.h"
 
 /* Where clients ask: a member of one data centre, and the unit whose loss leaves none there. */
 struct site {
@@ -16,6 +17,7 @@ struct question {
     enum failure_unit unit;
     struct keyspace keyspace;
     uint8_t n; /* of a partition that stays */
+    struct ring ring; /* with the keyspace's owners first */
     struct moving moving;
     struct site *sites;
     uint32_t site_count;
@@ -298,7 +300,9 @@ static void question_init(struct question *question, const struct copies *copies
     question->holes = copies_holes_of(copies, keyspace_scope(keyspace));
     question->n = least(question->keyspace.before.n, copies->ring.owners);
     struct key_class classes[KEY_CLASS_PLACES] = {
-        {question->n, least(question->keyspace.after.n, copies->ring.list_size)}};
+        {question->n, least(question->keyspace.after.n, copies->ring.list_size),
+         question->keyspace.before.places, question->keyspace.after.places}};
+    key_places_build_ring(key_places(&question->keyspace.before), &copies->ring, &question->ring);
     moving_take(&question->moving, copies->phase, copies->moves, classes, &copies->ring,
                 copies->configs);
     find_sites(question);
@@ -314,7 +318,7 @@ struct tolerance tolerance_of(const struct copies *copies, const struct keyspace
     struct tolerance worst = {.failures = UINT32_MAX};
     for (uint32_t partition = 0; partition < copies->ring.partition_count; partition++) {
         struct placement place = partition_owners(
-            &copies->ring, &question.moving, &question.keyspace, question.n, (uint16_t)partition);
+            &question.ring, &question.moving, &question.keyspace, question.n, (uint16_t)partition);
         struct tolerance found = loss == LOSES_COPIES ? of_data(&question, &place, &search)
                                                       : of_requests(&question, &place, loss);
         if (found.failures < worst.failures)
@@ -323,8 +327,24 @@ struct tolerance tolerance_of(const struct copies *copies, const struct keyspace
     }
     data_search_deinit(&search);
     moving_deinit(&question.moving);
+    ring_deinit(&question.ring);
     memory_release(question.sites);
     return worst;
+}
+
+/* The places of a next keyspace mean nothing in the present lists. */
+static void put_next_owners_first(const struct map_contents *map, struct ring *ring) {
+    for (uint32_t partition = 0; partition < ring->partition_count; partition++) {
+        const struct map_owners *next = map_partition_target(&map->partitions[partition]);
+        uint16_t *list = ring->preference + (size_t)partition * ring->list_size;
+        for (uint32_t i = 0; i < next->count && i < ring->list_size; i++) {
+            uint32_t at = i;
+            while (at + 1 < ring->list_size && list[at] != next->members[i])
+                at++;
+            memmove(list + i + 1, list + i, (at - i) * sizeof *list);
+            list[i] = next->members[i];
+        }
+    }
 }
 
 uint32_t tolerance_at_best(const struct copies *copies, const struct keyspace_config *keyspace,
@@ -340,6 +360,8 @@ uint32_t tolerance_at_best(const struct copies *copies, const struct keyspace_co
         member->serves = member->takes_writes = member->takes_hints = member->has_disk = true;
     }
     struct keyspace target = keyspace_in(copies, keyspace);
+    if (target.before.places != target.after.places)
+        put_next_owners_first(copies->map, &whole.ring);
     uint32_t failures = tolerance_of(&whole, &target.after, FAILS_NODE, loss).failures;
     copies_deinit(&whole);
     return failures;

@@ -29,9 +29,10 @@ void trust_lend_marks(struct trust *trust, struct mark_log *log) {
     trust->marks = log;
 }
 
-/* No other node could tell better what the partition has. */
+/* No other node could tell better what this one should have of the partition. */
 static bool is_alone(const struct trust_partition *state) {
-    return state->replicas.count == 1;
+    const struct replica_set *set = &state->replicas;
+    return set->count == 1 || (set->self != 0 && set->sharing == 0);
 }
 
 static bool has_gap(const struct trust_partition *state) {

@@ -1,6 +1,7 @@
 #include "server/tools/cluster/view/cluster_copies.h"
 
 #include "engine/node/core/key_class.h"
+#include "engine/placement/key_places.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -229,15 +230,18 @@ static void take_holes(struct cluster_view *view, uint32_t member) {
 /* Of the keyspace with the empty prefix. */
 static void take_shares(struct cluster_view *view) {
     const struct copies *copies = &view->copies;
-    uint32_t n = view->keyspaces[view->keyspace_count - 1].config.n;
-    n = n < copies->ring.list_size ? n : copies->ring.list_size;
-    uint64_t all = (uint64_t)view->partition_count * n;
+    uint32_t places = key_places(&view->keyspaces[view->keyspace_count - 1].config);
+    uint64_t all = 0;
     uint32_t *owned = allocate(view->node_count, sizeof *owned);
     for (uint32_t partition = 0; partition < view->partition_count; partition++) {
+        uint16_t owners[RING_LIST_MAX];
+        uint32_t n = key_places_pick(places, ring_preference(&copies->ring, (uint16_t)partition),
+                                     copies->ring.list_size, owners);
+        all += n;
         for (uint32_t i = 0; i < n; i++)
-            owned[copies->ring.preference[(size_t)partition * copies->ring.list_size + i]]++;
+            owned[owners[i]]++;
     }
-    for (uint32_t i = 0; i < view->node_count; i++)
+    for (uint32_t i = 0; all > 0 && i < view->node_count; i++)
         view->nodes[i].share = (uint32_t)((owned[i] * (uint64_t)SHARE_OF_ALL + all / 2) / all);
     free(owned);
 }

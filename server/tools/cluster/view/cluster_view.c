@@ -334,6 +334,7 @@ static void take_keyspaces(struct cluster_view *view) {
             .prefix = node_answer_scope(told).prefix,
             .database = node_answer_scope(told).database,
             .n = (uint8_t)map_number(told, "n"),
+            .places = (uint16_t)map_number(told, "places"),
             .sloppy = true,
         };
         view->keyspace_count = i + 1;

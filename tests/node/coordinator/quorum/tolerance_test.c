@@ -287,7 +287,8 @@ static void draw_cluster(struct small_cluster *cluster, struct prng *prng) {
     for (uint32_t i = 0; i < cluster->map.partition_count; i++)
         draw_partition(cluster, prng, i, changes || (moves && i == 0));
     assert_true(copies_follow_map(&cluster->copies, &cluster->map));
-    struct key_class classes[KEY_CLASS_PLACES] = {{keyspace->before.n, keyspace->after.n}};
+    struct key_class classes[KEY_CLASS_PLACES] = {
+        {.before = keyspace->before.n, .after = keyspace->after.n}};
     moving_take(&cluster->moving, cluster->copies.phase, cluster->copies.moves, classes,
                 &cluster->copies.ring, cluster->copies.configs);
 }

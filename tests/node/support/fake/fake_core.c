@@ -405,6 +405,11 @@ const struct ring *node_ring(const struct node *node) {
     return &node->ring;
 }
 
+const struct ring *node_ring_of(const struct node *node, struct bytes key) {
+    (void)key;
+    return &node->ring;
+}
+
 const struct store *node_store(const struct node *node) {
     return node->store;
 }

@@ -1,0 +1,139 @@
+#!/usr/bin/python3
+"""Keyspaces in different data centres on real nodes, with the tools that must know who has what."""
+import json
+import os
+import shutil
+import tempfile
+import unittest
+
+from backup_test import QUICK, BackupTest, flip
+from real_cluster import Cluster, ask, ask_all, wait_until
+
+EAST, WEST = ("n1", "n3", "n5"), ("n2", "n4", "n6")
+SHARED = "keyspaces:\n  - {name: default, n: {east: 1, west: 1}}\n"
+REGIONAL = SHARED + """  - {name: eastern, prefix: 'e:', n: {east: 2}}
+  - {name: western, prefix: 'w:', n: {west: 2}, linearizable: true, home: west}
+"""
+# The list of each partition begins in the east, which has no western key.
+SINGLE = """keyspaces:
+  - {name: default, n: {east: 1}}
+  - {name: western, prefix: 'w:', n: {west: 1}}
+"""
+
+
+class TwoCentres(Cluster):
+    def place_of(self, name):
+        return f"datacentre: {'east' if name in EAST else 'west'}, "
+
+
+class RegionalKeyspaces(BackupTest):
+    def start(self, count, keyspaces):
+        cluster = TwoCentres(f"{tempfile.mkdtemp(dir=self.directory)}/cluster", count,
+                             QUICK + keyspaces)
+        self.addCleanup(cluster.kill)
+        cluster.start()
+        self.tool(cluster, "health", "--wait", "100s")
+        return cluster
+
+    def tool(self, cluster, *words, code=0):
+        return self.dunlin("cluster", *words, "--address", cluster.address, code=code)
+
+    def fill(self, cluster, *prefixes):
+        values = {b"%s%d" % (prefix, i): os.urandom(500) for prefix in prefixes for i in range(200)}
+        ask_all(cluster.port, [("SET", key, value) for key, value in values.items()])
+        self.expected = {key: [value] for key, value in values.items()}
+
+    def expect_copies(self, cluster, prefix, east, west):
+        def held(name):
+            keys, cursor = set(), None
+            while cursor != b"0":
+                cursor, page = ask(cluster.ports[name][0], "SCAN", cursor or 0, "MATCH",
+                                   prefix + "*", "COUNT", 999, "HELD")
+                keys.update(page)
+            return len(keys)
+
+        def count(names):
+            return sum(held(name) for name in names if name in cluster.processes)
+
+        wait_until(lambda: (count(EAST), count(WEST)) == (200 * east, 200 * west),
+                   f"{prefix} has {east} and {west} copies")
+
+    def expect_regional(self, cluster):
+        self.assertEqual(cluster.contents(), self.expected)
+        for copies in (("k", 1, 1), ("e:", 2, 0), ("w:", 0, 2)):
+            self.expect_copies(cluster, *copies)
+
+    def test_a_backup_and_an_export_have_all_keys_and_a_restore_puts_them_where_they_belong(self):
+        old = self.start(6, REGIONAL)
+        self.fill(old, b"k", b"e:", b"w:")
+        self.expect_regional(old)
+        self.create(old)
+        self.assertIn("ok, 600 keys", self.dunlin("backup", "verify", self.backups))
+        self.dunlin("export", f"{self.directory}/keys", "--address", old.address)
+        old.kill()
+        restored, imported = self.start(4, SHARED), self.start(4, REGIONAL)
+        self.restore(restored, "--weaken-keyspaces")
+        self.expect_regional(restored)
+        western = ask(restored.port, "CLUSTER", "KEYSPACES")[1]
+        self.assertEqual((western[1], western[-1][-2:]), (b"western", [b"home", b"west"]))
+        self.dunlin("import", f"{self.directory}/keys", "--address", imported.address)
+        self.expect_regional(imported)
+
+    def test_a_keyspace_changes_its_data_centre_and_a_lost_disk_is_refilled(self):
+        cluster = self.start(4, REGIONAL)
+        self.fill(cluster, b"k", b"e:", b"w:")
+        for name, n in (("eastern", "n=west:2"), ("western", "n=east:2")):
+            self.tool(cluster, "keyspace", name, n)
+        self.tool(cluster, "commit", "--wait")
+        cluster.kill("n3")
+        shutil.rmtree(cluster.data("n3"))
+        cluster.launch("n3")
+        self.tool(cluster, "health", "--wait", "100s")
+        self.assertEqual(cluster.contents(), self.expected)
+        for copies in (("k", 1, 1), ("e:", 0, 2), ("w:", 2, 0)):
+            self.expect_copies(cluster, *copies)
+
+    def test_a_bad_block_is_not_made_up_for_by_another_data_centre(self):
+        cluster = self.start(2, SINGLE)
+        self.fill(cluster, b"w:")
+        ask(cluster.ports["n2"][0], "SAVE")
+        flip(cluster.data("n2"), 0.5)
+        self.assertGreater(self.create(cluster, code=3)["lacking_partitions"], 0)
+        self.assertIn("too few sound copies of keyspace western",
+                      self.dunlin("backup", "verify", self.backups, code=1))
+        self.assertIn("the disk of n2 has lost some", self.dunlin(
+            "export", f"{self.directory}/keys", "--address", cluster.address, code=3))
+
+    def test_a_node_that_is_down_concerns_only_its_own_keyspaces(self):
+        cluster = self.start(2, SINGLE)
+        self.fill(cluster, b"k", b"w:")
+        cluster.kill("n2")
+        status = json.loads(self.tool(cluster, "status", "--json", code=4).splitlines()[0])
+        self.assertEqual({one["name"]: one["failures"][0]["reads"]["stopped"]
+                          for one in status["keyspaces"]}, {"default": 0, "western": 1})
+        said = self.dunlin("backup", "create", self.backups, "--address", cluster.address, code=1)
+        self.assertIn("western", said)
+        self.assertNotIn("default", said)
+
+    def test_keys_with_one_replica_come_back_after_they_have_moved(self):
+        cluster = self.start(4, SINGLE)
+        self.fill(cluster, b"k", b"w:")
+        self.create(cluster)
+        self.tool(cluster, "weight", "n2", "7", "--now", "--wait")
+        cluster.kill("n2")
+        shutil.rmtree(cluster.data("n2"))
+        self.assertIn("--moved-to n2", self.restore(cluster, "--node", "n2", "--dir",
+                                                    cluster.data("n2"), code=3))
+        cluster.launch("n2")
+        wait_until(lambda: cluster.info("n2")["partitions_with_losses"] != "0", "n2 reports")
+        lost = self.tool(cluster, "accept-loss", "--yes")
+        self.assertIn("western", lost)
+        self.assertNotIn("default", lost)
+        self.tool(cluster, "health", "--wait", "100s")
+        self.assertNotEqual(cluster.contents(), self.expected)
+        self.restore(cluster, "--moved-to", "n2")
+        self.assertEqual(cluster.contents(), self.expected)
+
+
+if __name__ == "__main__":
+    unittest.main()
