@@ -166,5 +166,26 @@ class OldDisksTest(ClusterTest):
         self.assertIsNone(ask(self.nodes.port, "GET", "later"))
 
 
+class GrownClusterTest(ClusterTest):
+    def test_a_founder_on_a_snapshot_from_when_it_was_alone_grants_no_lock_again(self):
+        nodes = self.cluster(1, SETTINGS)
+        at = "--address", nodes.address
+        nodes.stop("n1")
+        shutil.copytree(nodes.data("n1"), nodes.data("n1") + ".alone")
+        nodes.start()
+        for name in "n2", "n3":
+            nodes.launch(name, "--join", nodes.address)
+            wait_until(lambda: name in self.dunlin("cluster", "plan", *at), f"{name} is planned")
+        self.dunlin("cluster", "commit", "--wait", *at)
+        self.dunlin("cluster", "health", "--wait", "60s", *at)
+        self.assertEqual(ask(nodes.port, "SET", "cas:lock", "first", "NX"), b"OK")
+        nodes.stop("n1")
+        shutil.rmtree(nodes.data("n1"))
+        os.rename(nodes.data("n1") + ".alone", nodes.data("n1"))
+        nodes.launch("n1")
+        replies = []
+        wait_until(lambda: replies.append(ask(nodes.port, "SET", "cas:lock", "second", "NX")) or
+                   replies, "n1 answers")
+        self.assertEqual(replies, [None])
 if __name__ == "__main__":
     unittest.main()
