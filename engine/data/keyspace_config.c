@@ -282,6 +282,18 @@ bool keyspace_config_change(struct keyspace_config *config, const struct keyspac
     return keyspace_config_read(config, texts, problem);
 }
 
+void keyspace_config_shrink(struct keyspace_config *config, const struct centres *centres) {
+    config->centres = *centres;
+    config->n = (uint8_t)centres_total(centres);
+    keep_quorum(config, &config->r, &config->r_place);
+    keep_quorum(config, &config->w, &config->w_place);
+    config->dw = config->dw_is_w ? config->w : (uint8_t)min_u32(config->dw, config->n);
+    config->pr = (uint8_t)min_u32(config->pr, config->n);
+    config->pw = (uint8_t)min_u32(config->pw, config->n);
+    if (config->linearizable)
+        *config = with_implied(*config);
+}
+
 void keyspace_append_value(struct buffer *to, const struct setting_row *row,
                            const struct keyspace_config *keyspace) {
     enum quorum_place place = row->at == offsetof(struct keyspace_config, r)   ? keyspace->r_place

@@ -8,6 +8,7 @@
 #include "engine/cluster/map/cluster_map_owners.h"
 #include "engine/cluster/map/cluster_map_plan.h"
 #include "engine/cluster/map/cluster_map_rules.h"
+#include "engine/cluster/map/lost_centres.h"
 #include "engine/cluster/map/member_address.h"
 #include "engine/placement/key_places.h"
 
@@ -452,9 +453,11 @@ struct cluster_map *cluster_map_force(const struct cluster_map *map, const struc
     struct map_contents draft = map_draft_of(map);
     draft.version = before->version + MAP_FORCED_LEAP;
     draft.staged_count = 0;
-    bool gives_up = false;
+    bool gives_up = false, has_dropped = false;
+    struct bytes heir = {0};
     for (uint32_t i = 0; i < draft.member_count; i++) {
         struct map_member *member = &draft.members[i];
+        heir = fates[i].is_heir ? member->datacentre : heir;
         gives_up |= fates[i].is_lost;
         if (fates[i].is_lost && map_member_is_absent(member))
             stream_again(&draft);
@@ -463,10 +466,13 @@ struct cluster_map *cluster_map_force(const struct cluster_map *map, const struc
         else if (member->standing != STANDING_LOST && !map_member_is_absent(member))
             member->life = fates[i].life;
     }
-    if (!map_terms_are_valid(&draft, problem)) {
+    if (!lost_centres_drop(&draft, heir, &has_dropped, problem) ||
+        !map_terms_are_valid(&draft, problem)) {
         map_draft_deinit(&draft);
         return NULL;
     }
+    if (has_dropped)
+        stream_again(&draft);
     if (gives_up && !draft.is_joint)
         map_draft_place(&draft, before);
     map_draft_settle(&draft, false);

@@ -92,10 +92,12 @@ struct keyspace_config map_keyspace_raised(const struct keyspace_config *keyspac
 /* What an operator has found of a member. */
 struct map_fate {
     bool is_lost;  /* for good */
+    bool is_heir;  /* Its data centre takes the keyspaces that have no other one left. */
     uint64_t life; /* else: of the disk that it has now */
 };
 /* The last resort, when most voters are lost: gives the lost members up at once, however many they
- * are, names the present lives of the others, and drops the plan. `fates` has one for each member,
+ * are, names the present lives of the others, and drops the plan. Keyspaces cease to name data
+ * centres that have no member left (lost_centres.h). `fates` has one for each member,
  * by its place. All that are not given up must agree on this map (agreement.h). */
 MUST_USE struct cluster_map *cluster_map_force(const struct cluster_map *map,
                                                const struct map_fate *fates,

@@ -230,7 +230,7 @@ static bool keyspaces_are_valid(const struct keyspace_config *keyspaces, uint32_
 }
 
 /* Hosts of members that stay. */
-static uint32_t count_hosts(const struct map_contents *contents, struct bytes centre) {
+uint32_t map_hosts_in(const struct map_contents *contents, struct bytes centre) {
     uint32_t count = 0;
     for (uint32_t i = 0; i < contents->member_count; i++) {
         const struct map_member *member = &contents->members[i];
@@ -248,7 +248,7 @@ static bool centres_have_room(const struct map_contents *contents,
                               const struct keyspace_config *keyspace, struct buffer *problem) {
     for (uint32_t i = 0; i < keyspace->centres.count; i++) {
         const struct centre *centre = &keyspace->centres.list[i];
-        uint32_t hosts = count_hosts(contents, centre->name);
+        uint32_t hosts = map_hosts_in(contents, centre->name);
         if (centre->n <= hosts)
             continue;
         (void)complain_about(problem, "keyspace", keyspace->name, "");

@@ -11,5 +11,7 @@
 MUST_USE bool map_contents_are_valid(const struct map_contents *contents, struct buffer *problem);
 /* The same without the partitions: what must hold before they can be given owners. */
 MUST_USE bool map_terms_are_valid(const struct map_contents *contents, struct buffer *problem);
+/* The hosts of those members in the data centre that do not leave. */
+uint32_t map_hosts_in(const struct map_contents *contents, struct bytes centre);
 
 #endif

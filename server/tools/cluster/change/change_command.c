@@ -41,8 +41,13 @@ static const char REMOVE_HELP[] =
 static const char GIVE_UP_HELP[] =
     "usage: dunlin cluster give-up NAME [OPTIONS]\n"
     "       dunlin cluster give-up [NAME ...] --force [OPTIONS]\n"
+    "       dunlin cluster give-up --datacentre NAME --force [OPTIONS]\n"
     "\n"
     "Plans to stop waiting for a dead node. Whatever only that node had is lost.\n"
+    "\n"
+    "With --force it first names the keyspaces that may lose acknowledged writes. If there are\n"
+    "any, it changes nothing without --accept-loss. A data centre that has no node left is taken\n"
+    "out of every keyspace. Make sure that its nodes are off, and not just cut off.\n"
     "\n" OPTIONS_HERE COMMIT_CODES "\n"
     "examples:\n"
     "  dunlin cluster give-up n4 --now --wait\n";
@@ -166,6 +171,14 @@ static struct operands read_options(struct change_options *options, const struct
                               "the last resort, when most nodes or their disks are lost for good: "
                               "gives these up at once, lets new disks vote, and drops the plan. "
                               "All other nodes must answer. What only the lost ones had is lost")),
+        option_of("give-up", option_flag("--accept-loss", &options->accepts_loss,
+                                         "with --force: goes on although writes may be lost")),
+        option_of("give-up", option_text("--datacentre NAME", &request->datacentre,
+                                         "with --force: gives up all nodes of this data centre")),
+        option_of("give-up",
+                  option_text("--move-to NAME", &options->heir,
+                              "with --force: the data centre for keyspaces that have no other one "
+                              "left. They begin there empty")),
         option_of(
             PLANNERS " commit",
             cluster_wait_option(&options->common,
@@ -267,7 +280,8 @@ int run_cluster_change(int argc, char **argv) {
     CHECK(command != NULL);
     struct operands operands = read_options(&options, command, argc, argv);
     int words = operands.count;
-    bool takes_any = options.forces && command->kind == MAP_GIVE_UP;
+    bool takes_any =
+        (options.forces || request->datacentre != NULL) && command->kind == MAP_GIVE_UP;
     if (!takes_any && (command->words == WORDS_ANY ? words == 0 : words != command->words))
         return refuse_usage(command->words == WORDS_ANY ? "needs a setting, for instance n=5"
                             : command->words == 0       ? "takes no name"
@@ -278,6 +292,9 @@ int run_cluster_change(int argc, char **argv) {
                                request->clients != NULL || request->weight != 0 || options.forces))
         return options_refuse("--by-host does not go with --peers, --clients, --weight, --host or "
                               "--force");
+    if (command->kind == MAP_GIVE_UP && !options.forces &&
+        (options.accepts_loss || options.heir != NULL || request->datacentre != NULL))
+        return options_refuse("--datacentre, --move-to and --accept-loss need --force");
     options.now |= options.forces;
     return run(&options, command, operands.items, words);
 }

@@ -4,11 +4,13 @@
 #include "engine/base/text.h"
 #include "engine/cluster/map/cluster_map_change.h"
 #include "server/subcommand.h"
+#include "server/tools/cluster/change/change_force_losses.h"
 #include "server/tools/cluster/change/change_wait.h"
 
 #include <stdio.h>
 
 struct force {
+    const struct change_options *options;
     char **names;
     int count;
 };
@@ -34,6 +36,29 @@ static bool mark_lost(const struct cluster_map *map, const struct force *force,
     return true;
 }
 
+static bool is_in(const struct map_member *member, const char *datacentre) {
+    return datacentre != NULL && bytes_equal(member->datacentre, bytes_of_text(datacentre));
+}
+
+static bool mark_centres(const struct map_contents *map, const struct change_options *options,
+                         struct map_fate *fates, struct buffer *problem) {
+    const char *lost = options->request.datacentre;
+    bool has_lost = lost == NULL, has_heir = options->heir == NULL;
+    for (uint32_t i = 0; i < map->member_count; i++) {
+        const struct map_member *member = &map->members[i];
+        has_lost |= is_in(member, lost);
+        fates[i].is_lost |= is_in(member, lost);
+        fates[i].is_heir =
+            is_in(member, options->heir) && !fates[i].is_lost && !map_member_leaves(member);
+        has_heir |= fates[i].is_heir;
+    }
+    if (!has_lost)
+        return complain(problem, bytes_of_text(lost),
+                        " is the data centre of no member. It may be given up already");
+    return has_heir || complain(problem, bytes_of_text(options->heir),
+                                " is the data centre of no member that stays");
+}
+
 /* Members that are given up while they run could go on with a map of their own. */
 static bool ask_member(const struct map_member *member, struct map_fate *fate,
                        struct buffer *problem) {
@@ -49,12 +74,29 @@ static bool ask_member(const struct map_member *member, struct map_fate *fate,
                                 "agree: start it, or name it too when it is lost for good");
 }
 
+/* The map names the disks that the members had before this look. If one is replaced afterwards, its
+ * node does not agree. */
+static bool has_consent(const struct change_options *options, const struct map_contents *map,
+                        const struct map_fate *fates, struct buffer *problem) {
+    bool gives_up = false, may_lose = false;
+    for (uint32_t i = 0; i < map->member_count; i++)
+        gives_up |= fates[i].is_lost || map->members[i].standing == STANDING_LOST;
+    if (gives_up &&
+        !change_force_losses_show(&options->common.access, map, fates, &may_lose, problem))
+        return false;
+    if (may_lose && !options->accepts_loss)
+        text_append(problem, "nothing is forced, because acknowledged writes may be lost. Bring a "
+                             "lost node back with its disk, or add --accept-loss");
+    return !may_lose || options->accepts_loss;
+}
+
 static struct cluster_map *edit(const struct cluster_map *map, const void *wanted,
                                 struct buffer *problem) {
     const struct force *force = wanted;
     const struct map_contents *now = cluster_map_contents(map);
     struct map_fate fates[MAP_MEMBERS_MAX] = {{0}};
-    if (!mark_lost(map, force, fates, problem))
+    if (!mark_lost(map, force, fates, problem) ||
+        !mark_centres(now, force->options, fates, problem))
         return NULL;
     bool changes = false;
     for (uint32_t i = 0; i < now->member_count; i++) {
@@ -65,12 +107,16 @@ static struct cluster_map *edit(const struct cluster_map *map, const void *wante
             return NULL;
         changes |= fates[i].is_lost || fates[i].life != member->life;
     }
-    return changes ? cluster_map_force(map, fates, problem) : NULL;
+    struct cluster_map *next = changes ? cluster_map_force(map, fates, problem) : NULL;
+    if (next == NULL || has_consent(force->options, now, fates, problem))
+        return next;
+    cluster_map_destroy(next);
+    return NULL;
 }
 
 int change_force(struct change_options *options, char **names, int count) {
     struct change_client *client = &options->client;
-    const struct force force = {names, count};
+    const struct force force = {options, names, count};
     if (!change_client_edit(client, edit, &force)) {
         fprintf(stderr, "dunlin: %s\n", client->node.problem.sentence);
         return EXIT_FAILED;

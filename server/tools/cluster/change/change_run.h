@@ -16,7 +16,8 @@ struct change_options {
     struct cluster_options common;
     struct change_client client; /* has the map */
     struct change_request request;
-    bool now, forces, is_by_host;
+    const char *heir; /* of --move-to; null: none */
+    bool now, forces, accepts_loss, is_by_host;
 };
 
 /* They return the exit code. */

@@ -56,7 +56,9 @@ static void reads_come_back_after_one_of_three_died_and_one_lost_its_disk(void *
     cluster_start_node(&cluster, 1);
     AWAIT(&cluster, 0, 4, "The map cannot change", "health");
     AWAIT(&cluster, 1, 1, "--force` is the last resort", "give-up", "n3", "--now");
-    AWAIT(&cluster, 1, 0, "all partitions have moved", "give-up", "n3", "--force", "--wait");
+    AWAIT(&cluster, 1, 1, "default may lose writes to up to 100 %", "give-up", "n3", "--force");
+    AWAIT(&cluster, 1, 0, "all partitions have moved", "give-up", "n3", "--force", "--accept-loss",
+          "--wait");
     for (int i = 0; i < KEYS; i++)
         await_answer(client, "kept", "GET k%d", i);
 

@@ -1,0 +1,47 @@
+#include "engine/cluster/map/lost_centres.h"
+
+#include "engine/base/min_max.h"
+#include "engine/base/text.h"
+#include "engine/cluster/map/cluster_map_keyspaces.h"
+#include "engine/cluster/map/cluster_map_rules.h"
+
+static struct centres centres_left(const struct map_contents *draft,
+                                   const struct keyspace_config *keyspace, struct bytes heir) {
+    struct centres left = {0};
+    for (uint32_t i = 0; i < keyspace->centres.count; i++) {
+        if (map_hosts_in(draft, keyspace->centres.list[i].name) > 0)
+            left.list[left.count++] = keyspace->centres.list[i];
+    }
+    uint32_t hosts = heir.size == 0 ? 0 : map_hosts_in(draft, heir);
+    if (left.count == 0 && keyspace->centres.count > 0 && hosts > 0)
+        left.list[left.count++] = (struct centre){heir, (uint8_t)min_u32(keyspace->n, hosts)};
+    return left;
+}
+
+static bool complain(struct buffer *problem, const struct keyspace_config *keyspace) {
+    text_append(problem, "keyspace ");
+    text_append_quoted(problem, keyspace->name, MAP_NAME_MAX);
+    text_append(problem, " would have no replica left. Name a data centre in which it begins "
+                         "again, empty: --move-to NAME");
+    return false;
+}
+
+bool lost_centres_drop(struct map_contents *draft, struct bytes heir, bool *has_dropped,
+                       struct buffer *problem) {
+    uint32_t count;
+    /* Setting a keyspace may only add to the targets, and such an entry is a copy of the new one. */
+    const struct keyspace_config *targets = map_target_keyspaces(draft, &count);
+    *has_dropped = false;
+    for (uint32_t i = 0; i < count; i++) {
+        struct keyspace_config keyspace = targets[i];
+        struct centres left = centres_left(draft, &keyspace, heir);
+        if (centres_equal(&left, &keyspace.centres))
+            continue;
+        if (left.count == 0)
+            return complain(problem, &keyspace);
+        keyspace_config_shrink(&keyspace, &left);
+        map_draft_set_keyspace(draft, &keyspace);
+        *has_dropped = true;
+    }
+    return !*has_dropped || map_draft_settle_keyspaces(draft, problem);
+}

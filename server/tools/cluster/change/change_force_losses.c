@@ -1,0 +1,84 @@
+#include "server/tools/cluster/change/change_force_losses.h"
+
+#include "engine/base/text.h"
+#include "engine/cluster/forced_loss.h"
+#include "server/tools/cluster/view/cluster_view.h"
+
+#include <stdio.h>
+
+struct outlook {
+    const struct map_contents *map;
+    const struct map_fate *fates;
+    struct cluster_view view;
+    uint32_t nodes[MAP_MEMBERS_MAX]; /* for each member, its number in the view */
+};
+
+static void find_nodes(struct outlook *outlook) {
+    for (uint32_t i = 0; i < outlook->map->member_count; i++) {
+        struct bytes name = outlook->map->members[i].name;
+        char text[MAP_NAME_MAX + 1];
+        (void)snprintf(text, sizeof text, "%.*s", (int)name.size, (const char *)name.data);
+        outlook->nodes[i] = cluster_view_find(&outlook->view, text);
+    }
+}
+
+/* A node that has just started on an empty disk may not know its holes yet, but it is not in sync
+ * either. */
+static enum forced_copy copy_of(const struct outlook *outlook, const uint8_t *holes,
+                                uint32_t partition, uint32_t member) {
+    const struct copies *copies = &outlook->view.copies;
+    uint32_t node = outlook->nodes[member];
+    if (outlook->fates[member].is_lost || outlook->map->members[member].standing == STANDING_LOST)
+        return FORCED_COPY_IS_GIVEN_UP;
+    bool lacks_data =
+        node == outlook->view.node_count || copies->members[node].lacks_floor ||
+        (*copies_lack(copies, partition, node) & COPY_NOT_HELD) != 0 ||
+        (holes != NULL && holes[(size_t)partition * copies->member_count + node] != 0);
+    return lacks_data ? FORCED_COPY_LACKS_DATA : FORCED_COPY_IS_WHOLE;
+}
+
+static uint32_t count_partitions(const struct outlook *outlook,
+                                 const struct keyspace_config *keyspace) {
+    const uint8_t *holes = copies_holes_of(&outlook->view.copies, keyspace_scope(keyspace));
+    enum forced_copy copies[MAP_MEMBERS_MAX];
+    uint32_t count = 0;
+    for (uint32_t partition = 0; partition < outlook->map->partition_count; partition++) {
+        for (uint32_t i = 0; i < outlook->map->member_count; i++)
+            copies[i] = copy_of(outlook, holes, partition, i);
+        count += forced_loss_is_possible(outlook->map, keyspace, partition, copies);
+    }
+    return count;
+}
+
+static bool show_keyspace(const struct outlook *outlook, const struct keyspace_config *keyspace) {
+    uint32_t count = count_partitions(outlook, keyspace);
+    if (count > 0)
+        (void)printf("Keyspace %.*s may lose writes to up to %.3g %% of its keys.%s\n",
+                     (int)keyspace->name.size, (const char *)keyspace->name.data,
+                     100.0 * count / outlook->map->partition_count,
+                     keyspace->linearizable
+                         ? " A lock can be granted again, and a counter can go back."
+                         : "");
+    return count > 0;
+}
+
+bool change_force_losses_show(const struct cluster_access *access, const struct map_contents *map,
+                              const struct map_fate *fates, bool *may_lose,
+                              struct buffer *problem) {
+    struct outlook outlook = {.map = map, .fates = fates};
+    cluster_view_take(&outlook.view, access->addresses, access->count);
+    bool can_tell = outlook.view.state != CLUSTER_UNREACHABLE &&
+                    outlook.view.partition_count == map->partition_count;
+    *may_lose = false;
+    if (can_tell) {
+        find_nodes(&outlook);
+        for (uint32_t i = 0; i < map->keyspace_count; i++)
+            *may_lose |= show_keyspace(&outlook, &map->keyspaces[i]);
+        (void)fflush(stdout);
+    } else {
+        text_append(problem, "nothing is forced, because the nodes do not say what they have: ");
+        text_append(problem, outlook.view.problem);
+    }
+    cluster_view_free(&outlook.view);
+    return can_tell;
+}

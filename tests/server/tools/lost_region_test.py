@@ -1,0 +1,73 @@
+"""The nodes of one data centre give up another one that is destroyed, and had the majority."""
+import tempfile
+import unittest
+
+from real_cluster import Cluster, ClusterTest, ReplyError, ask, ask_all, wait_until
+
+SETTINGS = """timing: {request_timeout: 2s, gossip_interval: 100ms, anti_entropy_interval: 300ms}
+keyspaces:
+  - {name: default, prefix: '', n: {east: 3, west: 2}, r: local, w: local}
+  - {name: cas, prefix: 'cas:', n: {east: 3, west: 2}, linearizable: true}
+  - {name: orders, prefix: 'order:', n: {east: 3, west: 2}, r: 1, w: 5, sloppy: false}
+"""
+ONLY_IN_EAST = "  - {name: cache, prefix: 'cache:', n: {east: 3}}\n"
+EAST, WEST = ("n1", "n2", "n3"), ("n4", "n5")
+ORDERS = [f"order:{i}" for i in range(40)]
+
+
+class Regions(Cluster):
+    def place_of(self, name):
+        return f"datacentre: {'east' if name in EAST else 'west'}, "
+
+
+class LostRegionTest(ClusterTest):
+    def begin(self, settings):
+        self.nodes = Regions(tempfile.mkdtemp(dir=self.directory), 5, settings)
+        self.addCleanup(self.nodes.kill)
+        self.nodes.start()
+        self.dunlin("cluster", "health", "--wait", "60s", "--address", self.nodes.address)
+        self.west = self.nodes.ports["n4"][0]
+        wait_until(lambda: ask_all(self.west, [("SET", key, "paid") for key in ORDERS]), "orders")
+
+    def give_up(self, *words, code=0, through="n4"):
+        return self.dunlin("cluster", "give-up", "--force", *words, "--address",
+                           f"127.0.0.1:{self.nodes.ports[through][0]}", code=code)
+
+    def test_locks_stay_stopped_until_the_named_losses_are_accepted(self):
+        self.begin(SETTINGS)
+        self.assertIn("answers: stop it first", self.give_up("--datacentre", "east", code=1))
+        self.nodes.stop(*EAST)
+        self.assertIn("of no member", self.give_up("--datacentre", "north", code=1))
+        shown = self.give_up("--datacentre", "east", code=1)
+        self.assertEqual([f"Keyspace {name} may lose" in shown
+                          for name in ("default", "cas", "orders")], [True, True, False])
+        with self.assertRaisesRegex(ReplyError, "UNAVAILABLE"):
+            ask(self.west, "SET", "cas:lock", "west", "NX")
+
+        shown = self.give_up("--datacentre", "east", "--accept-loss", "--wait")
+        self.assertIn("Keyspace cas", shown)
+        wait_until(lambda: ask(self.west, "INCR", "cas:counter"), "linearizable keys work")
+        self.assertEqual(ask_all(self.west, [("GET", key) for key in ORDERS]), [b"paid"] * 40)
+        self.assertEqual(ask(self.west, "SET", "order:new", "paid"), b"OK")
+
+        self.nodes.launch("n1")
+        wait_until(lambda: "was removed from the cluster" in self.nodes.log("n1"), "n1 is refused")
+
+    def test_a_keyspace_without_another_data_centre_moves_only_where_the_operator_says(self):
+        self.begin(SETTINGS + ONLY_IN_EAST)
+        self.nodes.stop(*EAST)
+        words = "--datacentre", "east", "--accept-loss", "--wait"
+        self.assertIn("would have no replica left", self.give_up(*words, code=1))
+        self.assertIn("no member that stays", self.give_up(*words, "--move-to", "east", code=1))
+        self.assertIn("Keyspace cache", self.give_up(*words, "--move-to", "west"))
+        wait_until(lambda: ask(self.west, "SET", "cache:page", "new"), "the cache takes writes")
+
+    def test_a_minority_takes_no_lock_along(self):
+        self.begin(SETTINGS)
+        self.nodes.stop(*WEST)
+        shown = self.give_up("--datacentre", "west", code=1, through="n1")
+        self.assertEqual(("Keyspace default" in shown, "Keyspace cas" in shown), (True, False))
+
+
+if __name__ == "__main__":
+    unittest.main()
