@@ -127,6 +127,28 @@ static bool has_copies(const struct cluster_map *map, const struct order *order)
            centres_equal(&found->centres, &wished.centres);
 }
 
+/* False when the keyspace names no data centre that was given up. How many replicas the heir gets
+ * depends on its hosts at that time, so only the map tells. */
+static bool drop_lost_centres(const struct administrator *administrator,
+                              const struct cluster_map *map, struct keyspace_config *keyspace) {
+    struct centres left = {0};
+    for (uint32_t i = 0; i < keyspace->centres.count; i++) {
+        if (!roll_has_forced_out(administrator->roll, keyspace->centres.list[i].name))
+            left.list[left.count++] = keyspace->centres.list[i];
+    }
+    if (map == NULL || left.count == keyspace->centres.count)
+        return false;
+    if (left.count == 0) {
+        uint32_t count, heir = roll_heir(administrator->roll);
+        const struct keyspace_config *all = map_target_keyspaces(cluster_map_contents(map), &count);
+        left.list[left.count++] =
+            (struct centre){bytes_of_text(administrator->scenario->cluster.nodes[heir].datacentre),
+                            map_keyspace_at(all, count, keyspace_scope(keyspace))->n};
+    }
+    keyspace_config_shrink(keyspace, &left);
+    return true;
+}
+
 /* An emptied node may have refused an order by its first map, after it was carried out. */
 const struct scenario_cluster *administrator_last_keyspaces(struct administrator *administrator,
                                                             const struct cluster_map *map) {
@@ -142,6 +164,8 @@ const struct scenario_cluster *administrator_last_keyspaces(struct administrator
         put_keyspace(changed, &order->cluster->keyspaces[order->keyspace]);
         is_changed = true;
     }
+    for (uint32_t i = 0; i < changed->node.keyspace_count; i++)
+        is_changed |= drop_lost_centres(administrator, map, &changed->keyspaces[i]);
     return is_changed ? changed : NULL;
 }
 

@@ -12,7 +12,8 @@ enum membership_state { OUTSIDE, LET_IN, INSIDE, LEAVING, GONE };
 struct roll {
     const struct scenario *scenario;
     enum membership_state members[SCENARIO_NODES_MAX];
-    bool is_lost[SCENARIO_NODES_MAX];
+    bool is_lost[SCENARIO_NODES_MAX], is_forced_out[SCENARIO_NODES_MAX];
+    bool awaits_force;
     struct buffer map; /* the newest that was noted, or removed somebody */
     uint64_t version;
     uint64_t version_heard; /* of the newest that any node has gone by */
@@ -86,17 +87,47 @@ bool roll_has_lost(const struct roll *roll, uint32_t node) {
 
 void roll_replace_lost(struct roll *roll) {
     for (uint32_t i = 0; i < roll->scenario->cluster.node_count; i++)
-        roll->is_lost[i] = false;
+        roll->is_lost[i] = roll->is_forced_out[i];
+}
+
+void roll_force_out(struct roll *roll, uint32_t node) {
+    roll->is_forced_out[node] = roll->awaits_force = true;
+}
+
+bool roll_has_forced_out(const struct roll *roll, struct bytes datacentre) {
+    bool has = false;
+    for (uint32_t i = 0; i < roll->scenario->cluster.node_count; i++) {
+        if (!bytes_equal(bytes_of_text(roll->scenario->cluster.nodes[i].datacentre), datacentre))
+            continue;
+        if (roll_has_member(roll, i))
+            return false;
+        has |= roll->is_forced_out[i];
+    }
+    return has;
+}
+
+uint32_t roll_heir(const struct roll *roll) {
+    uint32_t heir = 0;
+    while (heir + 1 < roll->scenario->cluster.node_count && roll->is_forced_out[heir])
+        heir++;
+    return heir;
+}
+
+bool roll_awaits_force(const struct roll *roll) {
+    return roll->awaits_force;
 }
 
 void roll_hear(struct roll *roll, const struct cluster_map *map) {
     if (cluster_map_contents(map)->version <= roll->version_heard)
         return;
     roll->version_heard = cluster_map_contents(map)->version;
-    bool removes = false;
+    bool removes = false, has_awaited_force = roll->awaits_force;
+    roll->awaits_force = false;
     for (uint32_t i = 0; i < roll->scenario->cluster.node_count; i++) {
         uint64_t id = hash64(bytes_of_text(roll->scenario->cluster.nodes[i].name));
         uint16_t member = cluster_map_find(map, id);
+        roll->awaits_force |= roll->is_forced_out[i] && member != MAP_MEMBER_NONE &&
+                              cluster_map_contents(map)->members[member].standing != STANDING_LOST;
         if (cluster_map_is_banned(map, id)) {
             removes |= roll->members[i] != GONE;
             roll->members[i] = GONE;
@@ -107,6 +138,7 @@ void roll_hear(struct roll *roll, const struct cluster_map *map) {
             roll->members[i] = LET_IN;
         }
     }
+    roll->is_stuck &= !has_awaited_force || roll->awaits_force;
     if (removes)
         roll->removal = roll->version_heard;
 }
@@ -134,7 +166,9 @@ struct cluster_map *roll_force(struct roll *roll, const struct cluster_map *map)
         uint16_t member = cluster_map_find(map, id);
         if (member == MAP_MEMBER_NONE)
             continue;
-        fates[member].life = roll->lives[i];
+        fates[member] = (struct map_fate){.is_lost = roll->is_forced_out[i],
+                                          .is_heir = i == roll_heir(roll),
+                                          .life = roll->lives[i]};
         if (roll->members[i] == OUTSIDE)
             roll_note(roll, MAP_ADD, i, map);
     }

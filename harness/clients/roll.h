@@ -29,12 +29,20 @@ void roll_hear_synced(struct roll *roll, const struct cluster_map *map);
 void roll_lose(struct roll *roll, uint32_t node);
 bool roll_has_lost(const struct roll *roll, uint32_t node);
 void roll_replace_lost(struct roll *roll);
+/* No machine takes this lost node's place: a forced map gives it up, however many go with it. */
+void roll_force_out(struct roll *roll, uint32_t node);
+/* Whether it was asked for a node of this data centre, and no member is left there. */
+bool roll_has_forced_out(const struct roll *roll, struct bytes datacentre);
+/* The node whose data centre takes the keyspaces that have no other one left. */
+uint32_t roll_heir(const struct roll *roll);
+/* Whether no node has gone by such a map yet. */
+bool roll_awaits_force(const struct roll *roll);
 /* Most voters have lost their disks, so only a forced map can follow. `lives` has the life of each
  * node's disk; null: the map is not stuck. */
 void roll_note_stuck(struct roll *roll, const uint64_t *lives);
 bool roll_is_stuck(const struct roll *roll);
-/* The forced map that names these lives, and gives no member up. All members must agree to it, so
- * one is let in whose addition was committed without an answer. */
+/* The forced map that names these lives, and gives up those of roll_force_out(). All other
+ * members must agree to it, so one is let in whose addition was committed without an answer. */
 struct cluster_map *roll_force(struct roll *roll, const struct cluster_map *map);
 /* Whether no newer map has been noted. */
 bool roll_is_current(const struct roll *roll, const struct cluster_map *map);

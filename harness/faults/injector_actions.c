@@ -216,8 +216,11 @@ static void lose_machine(struct injector *injector, const struct action *action,
     wipe_disk(injector, action, node);
     roll_lose(injector->roll, node);
     node_set_add(&injector->history->truth.destroyed, node);
-    administrator_ask(injector->administrators[injector->orders++ % ADMINISTRATORS], MAP_GIVE_UP,
-                      node);
+    if (action->fault_kind == FAULT_FORCE_OUT)
+        roll_force_out(injector->roll, node);
+    else
+        administrator_ask(injector->administrators[injector->orders++ % ADMINISTRATORS],
+                          MAP_GIVE_UP, node);
 }
 
 static void copy_disk(struct injector *injector, const struct action *action, uint32_t node) {

@@ -116,7 +116,7 @@ void run_watch_voters(struct run *run) {
     uint64_t lives[SCENARIO_NODES_MAX] = {0};
     if (run->roll == NULL)
         return;
-    bool is_stuck = map_is_stuck(run);
+    bool is_stuck = map_is_stuck(run) || roll_awaits_force(run->roll);
     for (uint32_t i = 0; is_stuck && i < run->scenario->cluster.node_count; i++) {
         struct node_figures figures = {0};
         if (run->nodes[i].node != NULL)

@@ -11,6 +11,7 @@
 #include "harness/judge/truth/truth_notes.h"
 #include "harness/judge/truth/uptime.h"
 #include "harness/run/watch/run_claims.h"
+#include "harness/run/watch/watchers.h"
 
 enum { PATIENCE_SECONDS = 5 };
 
@@ -132,6 +133,12 @@ static struct cluster_map *commit(void *context, uint32_t asked, const struct cl
     if (next != NULL)
         note_commit(run, asked, cluster_map_contents(map), next);
     return next;
+}
+
+/* An operator does not wait for the end of the load to give up destroyed nodes by force. */
+void run_watch_forcing(struct run *run) {
+    if (run->roll != NULL && roll_awaits_force(run->roll))
+        run_watch_voters(run);
 }
 
 struct administrator_view run_view_of_members(struct run *run) {

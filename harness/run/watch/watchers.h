@@ -37,6 +37,7 @@
     X(no_call,             no_step,               run_watch_backlogs, no_call)                     \
     X(run_begin_margins,   no_step,               run_watch_margins,  no_call)                     \
     X(no_call,             no_step,               run_watch_repairs,  no_call)                     \
+    X(no_call,             no_step,               run_watch_forcing,  no_call)                     \
     X(run_begin_losses,    no_step,               run_watch_losses,   run_forget_losses)
 /* clang-format on */
 

@@ -467,7 +467,8 @@ static void each_kind_of_fault_takes_place_and_is_undone(void **state) {
                      1ull << FAULT_LOSE | 1ull << FAULT_KEYSPACES | 1ull << FAULT_RAISE_VERSION |
                      1ull << FAULT_AUDIT | 1ull << FAULT_TOLERABLE_LOSS | 1ull << FAULT_REPLACE |
                      1ull << FAULT_ARRIVE | 1ull << FAULT_PLAN_LEAVE | 1ull << FAULT_LOSE_REPLY |
-                     1ull << FAULT_PLACE | 1ull << FAULT_AWAIT_HEALTH | 1ull << FAULT_PROCEDURES;
+                     1ull << FAULT_PLACE | 1ull << FAULT_AWAIT_HEALTH | 1ull << FAULT_PROCEDURES |
+                     1ull << FAULT_FORCE_OUT;
     for (size_t i = 0; i < sizeof CASES / sizeof CASES[0]; i++) {
         fault_trial_run(&CASES[i], "{}");
         tried |= 1ull << CASES[i].kind;
