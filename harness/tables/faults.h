@@ -141,10 +141,10 @@ enum fault_trait {
     X(AWAIT_HEALTH, await_health, 0, KEY_FOR, PLAN(await_health), CAN_BE_REAL | NEVER_SEARCHED)    \
     X(PROCEDURES, procedures, 0, KEY_FOR | KEY_HOW, PLAN(procedures),                              \
       CAN_BE_REAL | NEEDS_ADMINISTRATOR | NEEDS_ARCHIVIST | NEVER_SEARCHED)                        \
-    X(FORCE_OUT, force_out, KEY_NODES, 0, DO(LOSE), NEEDS_ADMINISTRATOR | NEVER_SEARCHED)          \
     X(LIVE_SNAPSHOT, live_snapshot, KEY_NODES, 0, DO(LIVE_SNAPSHOT), CAN_BE_REAL | NEVER_SEARCHED) \
     X(DISK_MIXUP, disk_mixup, KEY_NODES | KEY_FOR, KEY_PERIOD, PLAN(mixup),                        \
       CAN_BE_REAL | NEVER_SEARCHED)                                                                \
+    X(FORCE_OUT, force_out, KEY_NODES, 0, DO(LOSE), NEEDS_ADMINISTRATOR | NEVER_SEARCHED)          \
     X(RANDOM, random, KEY_FOR | KEY_RANDOM, KEY_DISK | KEY_FILES | KEY_BITS, DRAWS,                \
       CAN_BE_REAL | NEVER_SEARCHED)
 

@@ -1,4 +1,4 @@
-# One of two data centres is destroyed, perhaps while partitions move or a node of the other is down.
+# One of two data centres is destroyed, perhaps while partitions move or another node is down.
 name: datacentre_is_forced_out
 proves: the survivors give up either data centre in each phase of a move, and keep their own writes
 duration: 6s

@@ -29,7 +29,7 @@ static bool complain(struct buffer *problem, const struct keyspace_config *keysp
 bool lost_centres_drop(struct map_contents *draft, struct bytes heir, bool *has_dropped,
                        struct buffer *problem) {
     uint32_t count;
-    /* Setting a keyspace may only add to the targets, and such an entry is a copy of the new one. */
+    /* An entry that setting a keyspace adds to the targets has the new replicas already. */
     const struct keyspace_config *targets = map_target_keyspaces(draft, &count);
     *has_dropped = false;
     for (uint32_t i = 0; i < count; i++) {

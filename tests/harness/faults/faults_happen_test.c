@@ -473,7 +473,7 @@ static void each_kind_of_fault_takes_place_and_is_undone(void **state) {
         fault_trial_run(&CASES[i], "{}");
         tried |= 1ull << CASES[i].kind;
     }
-    assert_int_equal(tried, (1ull << FAULT_KINDS) - 1);
+    assert_int_equal(tried, UINT64_MAX >> (64 - FAULT_KINDS));
 }
 
 static void data_centres_are_as_far_apart_as_the_scenario_says(void **state) {

@@ -85,8 +85,8 @@ static bool has_consent(const struct change_options *options, const struct map_c
         !change_force_losses_show(&options->common.access, map, fates, &may_lose, problem))
         return false;
     if (may_lose && !options->accepts_loss)
-        text_append(problem, "nothing is forced, because acknowledged writes may be lost. Bring a "
-                             "lost node back with its disk, or add --accept-loss");
+        text_append(problem, "nothing is forced: bring a lost node back with its disk, or add "
+                             "--accept-loss");
     return !may_lose || options->accepts_loss;
 }
 

@@ -56,9 +56,7 @@ static bool show_keyspace(const struct outlook *outlook, const struct keyspace_c
         (void)printf("Keyspace %.*s may lose writes to up to %.3g %% of its keys.%s\n",
                      (int)keyspace->name.size, (const char *)keyspace->name.data,
                      100.0 * count / outlook->map->partition_count,
-                     keyspace->linearizable
-                         ? " A lock can be granted again, and a counter can go back."
-                         : "");
+                     keyspace->linearizable ? " A lock can be granted again." : "");
     return count > 0;
 }
 
