@@ -285,6 +285,8 @@ bool keyspace_config_change(struct keyspace_config *config, const struct keyspac
 void keyspace_config_shrink(struct keyspace_config *config, const struct centres *centres) {
     config->centres = *centres;
     config->n = (uint8_t)centres_total(centres);
+    if (!keyspace_home_is_sound(config))
+        config->home = (struct bytes){0};
     keep_quorum(config, &config->r, &config->r_place);
     keep_quorum(config, &config->w, &config->w_place);
     config->dw = config->dw_is_w ? config->w : (uint8_t)min_u32(config->dw, config->n);

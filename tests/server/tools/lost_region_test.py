@@ -7,7 +7,7 @@ from real_cluster import Cluster, ClusterTest, ReplyError, ask, ask_all, wait_un
 SETTINGS = """timing: {request_timeout: 2s, gossip_interval: 100ms, anti_entropy_interval: 300ms}
 keyspaces:
   - {name: default, prefix: '', n: {east: 3, west: 2}, r: local, w: local}
-  - {name: cas, prefix: 'cas:', n: {east: 3, west: 2}, linearizable: true}
+  - {name: cas, prefix: 'cas:', n: {east: 3, west: 2}, linearizable: true, home: east}
   - {name: orders, prefix: 'order:', n: {east: 3, west: 2}, r: 1, w: 5, sloppy: false}
 """
 ONLY_IN_EAST = "  - {name: cache, prefix: 'cache:', n: {east: 3}}\n"
