@@ -1,8 +1,6 @@
 # The founder starts on a snapshot from when it was alone, cut off from the members that have joined
 # since. Its counter then replaces theirs, and the cluster ended healthy without a report.
-# proof: engine/node/reshape.c
-# - divergence_note_map(node, map);
-# + ;
+# proof: mark divergence_reported
 name: old_founder_out_of_reach_reports_a_loss
 duration: 12s
 cluster:
