@@ -14,7 +14,11 @@ cluster:
     w: {one_of: [local, each]}
     sloppy: {one_of: [true, false]}
   keyspaces:
-    - {name: locks, prefix: "lock:", n: {one_of: [{east: 3, west: 2}, {east: 3}]}, linearizable: true}
+    - name: locks
+      prefix: "lock:"
+      n: {one_of: [{east: 3, west: 2}, {east: 3}, {west: 2}]}
+      linearizable: true
+    - {name: regional, prefix: k1, n: {one_of: [{east: 2}, {west: 2}]}}
   partitions: 8
   request_timeout: 400ms
   gossip_interval: 100ms

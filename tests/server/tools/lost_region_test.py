@@ -10,7 +10,9 @@ keyspaces:
   - {name: cas, prefix: 'cas:', n: {east: 3, west: 2}, linearizable: true, home: east}
   - {name: orders, prefix: 'order:', n: {east: 3, west: 2}, r: 1, w: 5, sloppy: false}
 """
-ONLY_IN_EAST = "  - {name: cache, prefix: 'cache:', n: {east: 3}}\n"
+REGIONAL = """  - {name: cache, prefix: 'cache:', n: {east: 3}}
+  - {name: own, prefix: 'own:', n: {west: 2}, linearizable: true}
+"""
 EAST, WEST = ("n1", "n2", "n3"), ("n4", "n5")
 ORDERS = [f"order:{i}" for i in range(40)]
 
@@ -54,12 +56,15 @@ class LostRegionTest(ClusterTest):
         wait_until(lambda: "was removed from the cluster" in self.nodes.log("n1"), "n1 is refused")
 
     def test_a_keyspace_without_another_data_centre_moves_only_where_the_operator_says(self):
-        self.begin(SETTINGS + ONLY_IN_EAST)
+        self.begin(SETTINGS + REGIONAL)
         self.nodes.stop(*EAST)
         words = "--datacentre", "east", "--accept-loss", "--wait"
         self.assertIn("would have no replica left", self.give_up(*words, code=1))
         self.assertIn("no member that stays", self.give_up(*words, "--move-to", "east", code=1))
-        self.assertIn("Keyspace cache", self.give_up(*words, "--move-to", "west"))
+        wait_until(lambda: ask(self.west, "SET", "own:counter", 1), "west serves its own keys")
+        shown = self.give_up(*words, "--move-to", "west")
+        self.assertEqual(("Keyspace cache" in shown, "Keyspace own" in shown), (True, False))
+        self.assertEqual(ask(self.west, "INCR", "own:counter"), 2)
         wait_until(lambda: ask(self.west, "SET", "cache:page", "new"), "the cache takes writes")
 
     def test_a_minority_takes_no_lock_along(self):
