@@ -10,10 +10,13 @@ struct instant store_job_due(const struct store *store, enum store_job job) {
     if (store->live->phase != STORE_PHASE_SERVING || !work_is_left_to_owner(store))
         return INSTANT_NEVER;
     if (job == STORE_JOB_FLUSH)
-        return flush_slice_is_left(&work->flush) ? (struct instant){0} : INSTANT_NEVER;
+        return flush_slice_is_left(&work->flush) ? pacing_slice_due(store) : INSTANT_NEVER;
     if (!compaction_slice_is_left(&work->compaction))
         return INSTANT_NEVER;
-    return pacing_may_merge(store, store->now) ? (struct instant){0} : work->merge_due;
+    struct instant due = pacing_slice_due(store);
+    return pacing_may_merge(store, store->now) || instant_before(work->merge_due, due)
+               ? due
+               : work->merge_due;
 }
 
 uint64_t store_job_run(struct store *store, enum store_job job, uint64_t bytes, struct instant now,

@@ -53,6 +53,13 @@ bool pacing_pauses(const struct store *store) {
            pacing_slice_bytes(store) == PACING_SLICE_BYTES;
 }
 
+struct instant pacing_slice_due(const struct store *store) {
+    struct instant due = log_priority_due(&store->work->log_priority, store->log);
+    return due.nanoseconds != 0 && pacing_slice_bytes(store) == PACING_SLICE_BYTES
+               ? due
+               : (struct instant){0};
+}
+
 void pacing_note_slice(struct store *store, uint64_t bytes) {
     struct work *work = store->work;
     if (instant_reached(store->now, work->turn_ends)) {
@@ -61,6 +68,7 @@ void pacing_note_slice(struct store *store, uint64_t bytes) {
         work->turn_bytes = 0;
     }
     work->turn_bytes += bytes;
+    log_priority_note_slice(&work->log_priority, store->log, bytes, store->now);
     throttle_note_worked(&work->throttle, bytes);
     store->figures.worked_bytes += bytes;
     if (bytes > store->figures.slice_bytes_max)

@@ -47,6 +47,8 @@ bool pacing_may_merge(const struct store *store, struct instant now);
 void pacing_note_merged(struct store *store, uint64_t bytes, struct instant now);
 /* True while the store gives way, has done this turn's slice, and keeps up with the writes. */
 bool pacing_pauses(const struct store *store);
+/* For an owner's jobs: they leave the disk to the log (log_priority.h) as long as little waits. */
+struct instant pacing_slice_due(const struct store *store);
 /* Of flush or compaction: what was worked off in this step. */
 void pacing_note_slice(struct store *store, uint64_t bytes);
 

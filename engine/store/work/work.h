@@ -26,6 +26,7 @@
 #include "engine/store/work/compaction.h"
 #include "engine/store/work/flush.h"
 #include "engine/store/work/gathering.h"
+#include "engine/store/work/log_priority.h"
 #include "engine/store/work/pacing.h"
 #include "engine/store/work/reclaim.h"
 #include "engine/store/work/throttle.h"
@@ -50,6 +51,7 @@ struct work {
     struct instant gives_way_until;
     struct instant turn_ends; /* while it gives way, a turn has room for one slice */
     uint64_t turn_bytes;
+    struct log_priority log_priority;
     bool is_left_to_owner; /* store_leave_jobs_to_owner() */
     uint32_t backup_pins;  /* of store_pin_open(), until they are closed */
 };
