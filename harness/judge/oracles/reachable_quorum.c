@@ -228,9 +228,13 @@ static bool is_overtaken_by_map(const struct need *need, uint32_t node, uint64_t
 
 /* Where the scenario's own settings or an overloaded disk leave a request too little time, only an
  * early failure is to blame. While a move changes the owner of a key with ballots, the time that
- * counts is the former owner's turn: after it, the two compete. */
-static bool may_have_timed_out(const struct need *need, struct node_set parties, uint64_t took) {
-    uint64_t parts = needs_votes(need) && need->place.moves ? 8 : 2;
+ * counts is the former owner's turn: after it, the two compete. A node that sheds load has as
+ * little patience. */
+static bool may_have_timed_out(const struct need *need, struct node_set parties,
+                               const struct ended_request *request, uint64_t took) {
+    bool is_shed = bytes_start_with(request->why, bytes_of_text("-BUSY")) &&
+                   need->begun < need->uptime->nodes[need->node].sheds_until;
+    uint64_t parts = is_shed || (needs_votes(need) && need->place.moves) ? 8 : 2;
     bool is_late = false, is_overtaken = false;
     if (need->keyspace.sloppy && !node_set_includes(need->linked, parties))
         parties = need->linked;
@@ -316,7 +320,7 @@ enum quorum_reach quorum_reach_of(const struct history *history,
     need.linked = uptime_calm_group(history, need.node, parties, members, need.begun);
     return node_set_has(need.linked, need.node) &&
                    !clocks_may_refuse(history, request, possible_owners(&need, request)) &&
-                   !may_have_timed_out(&need, parties, now.nanoseconds - need.begun) &&
+                   !may_have_timed_out(&need, parties, request, now.nanoseconds - need.begun) &&
                    is_met_by_all(&need, request, members)
                ? REACH_CERTAIN
                : REACH_UNCERTAIN;
