@@ -32,6 +32,8 @@ void clients_end_input(struct node *node, struct node_link *link, struct duratio
             link_close(node, link, CLOSE_NO_REASON);
         return;
     }
+    if (link->may_be_gone)
+        session_note_gone(link->session);
     session_end_input(link->session);
 }
 
@@ -169,8 +171,8 @@ void clients_serve(struct node *node) {
     }
     while (needs_stalled_input(budget) && end_largest_holder(node, true))
         serve_line(node, BUDGET_INPUT);
-    struct admission_round round = {0};
-    for (struct session *session; (session = admission_queue_next(node, &round)) != NULL;)
+    uint32_t turns = 0;
+    for (struct session *session; (session = admission_queue_next(node, turns++)) != NULL;)
         session_take_turn(session);
     if (budget->rooms[BUDGET_LARGE].count > 0)
         let_one_finish(node);

@@ -38,8 +38,14 @@ static void count_unanswered(struct session *session) {
     command_stats_settle(session->stats, node_now(session->node));
 }
 
+void session_note_gone(struct session *session) {
+    if (session->wait == SESSION_WAITS_FOR_TURN || reply_queue_count(&session->queue) > 0)
+        node_note_impatience(session->node, &session->place);
+}
+
 void session_destroy(struct session *session) {
     count_unanswered(session);
+    session_note_gone(session);
     node_give_up_turn(session->node, &session->place);
     session_release_room(session);
     LIST_DEINIT(&session->ready_writes);

@@ -25,6 +25,8 @@ void session_receive(struct session *session, struct bytes bytes);
 void session_receive_late(struct session *session, struct bytes bytes, struct instant heard);
 /* No more bytes will come: the link closes once every whole command is answered. */
 void session_end_input(struct session *session);
+/* The client may have given up. If it has waited, others will not wait longer. */
+void session_note_gone(struct session *session);
 void session_complete(struct session *session, uint64_t tag, const struct operation_result *result);
 /* The host's queue for this link is down to `left` bytes: goes on with commands if output had grown
  * too large. */

@@ -3,8 +3,12 @@
 #include "engine/node/coordinator/coordinator_internal.h"
 
 void forward_watch_hear(struct node *node, uint32_t member) {
-    node->coordinator->members[member].watch.heard_at = node->now;
-    node->coordinator->members[member].watch.is_silent = false;
+    struct forward_watch *watch = &node->coordinator->members[member].watch;
+    struct duration quarter = {node->config.request_timeout.nanoseconds / 4};
+    if (watch->is_silent && instant_before(node->now, instant_after(watch->given_up_at, quarter)))
+        node->coordinator->hedges_resume_at = instant_after(node->now, quarter);
+    watch->heard_at = node->now;
+    watch->is_silent = false;
 }
 
 void forward_watch_time(struct node *node, uint32_t member, struct instant sent_at) {
@@ -32,12 +36,18 @@ struct instant forward_watch_due(const struct node *node, uint32_t member, struc
     if (node->config.hedge_after.nanoseconds == 0)
         return INSTANT_NEVER;
     uint64_t usual = usual_time(node, member);
-    return instant_after(instant_before(sent_at, watch->heard_at) ? watch->heard_at : sent_at,
-                         (struct duration){node->config.hedge_after.nanoseconds + 2 * usual});
+    struct instant due =
+        instant_after(instant_before(sent_at, watch->heard_at) ? watch->heard_at : sent_at,
+                      (struct duration){node->config.hedge_after.nanoseconds + 2 * usual});
+    struct instant resumes = node->coordinator->hedges_resume_at;
+    return instant_before(due, resumes) ? resumes : due;
 }
 
 void forward_watch_give_up(struct node *node, uint32_t member) {
-    node->coordinator->members[member].watch.is_silent = true;
+    struct forward_watch *watch = &node->coordinator->members[member].watch;
+    if (!watch->is_silent)
+        watch->given_up_at = node->now;
+    watch->is_silent = true;
 }
 
 bool forward_watch_is_silent(const struct node *node, uint32_t member) {

@@ -5,7 +5,9 @@
  *     ----|-------------------|--- hedge_after + twice its usual time ---|-- silent, until a reply
  *
  * Its usual time is the median of the last three, so one slow write delays no later hedge. Writes
- * are forwarded to a silent replica only if no other one can take them.
+ * are forwarded to a silent replica only if no other one can take them. A hedge multiplies the
+ * work of a write. So if a silent replica answers after all, none is overdue for a quarter of
+ * request_timeout: they may all be only busy.
  *
  *     if (instant_reached(node->now, forward_watch_due(node, member, sent_at)))
  *         forward_watch_give_up(node, member);
@@ -18,7 +20,7 @@
 struct node;
 
 struct forward_watch {
-    struct instant heard_at;
+    struct instant heard_at, given_up_at;
     /* How long the replica's last forwarded writes took, the latest first. 0: none yet. */
     struct duration times[3];
     bool is_silent;

@@ -64,6 +64,12 @@ struct delete_ending {
 
 struct partition_set;
 
+/* Why a command has waited in vain. MEMBER_NONE stands for the replicas of its key. */
+struct busy_cause {
+    enum { BUSY_NOT, BUSY_OVERLOADED, BUSY_SILENT, BUSY_MEMORY } kind;
+    uint32_t member;
+};
+
 struct operation {
     enum operation_kind kind;
     struct link_id link; /* whose session */
@@ -88,7 +94,7 @@ struct operation {
     bool vouches;         /* of a backup: it lacks some members */
     bool from_session; /* A client's command asks for exactly this, unlike for a flush's delete. */
     struct delete_ending ending; /* of an update */
-    bool is_turned_away;         /* it has waited for admission in vain */
+    struct busy_cause turned_away;
 };
 
 enum operation_status {

@@ -19,7 +19,7 @@ static void ask(struct node *node, struct request *request, struct round_slot *s
                                    .request = request->number,
                                    .key = buffer_bytes(&request->key),
                                    .flags = PEER_FLAG_TIMESTAMP};
-    admission_ask(node, request, slot->member);
+    admission_ask(node, request, slot->member, LANE_READ, request->number);
     slow_members_ask(node, slot->member, request->number);
     if (!peer_send(node, slot->member, &message))
         quorum_round_take(&request->round, slot, false);

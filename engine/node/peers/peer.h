@@ -57,6 +57,7 @@ struct peer {
     enum peer_phase phase;
     struct node_link *dialled;
     struct node_link *accepted;
+    struct instant busy_until; /* Writes have lately stood in a queue there. */
     struct instant wanted_at; /* peer_note_wanted(); 0: never */
     uint64_t actor;        /* the last one that the member was heard to use */
     uint64_t map;          /* the version that it went by when it let this node in */
@@ -77,6 +78,7 @@ struct peer {
     struct acquaintance acquaintance;
     struct instant expected_until; /* member_health_expect() */
     struct instant dialled_at;
+    struct duration greeting_took; /* from the dial: two round trips or more. 0: none has ended */
     struct duration backoff; /* from one dial to the next while it is dead; else 0 */
     uint64_t dials;          /* so far */
     uint64_t dials_back_for; /* the process whose HELLO has waited for the last one; 0: none */

@@ -47,6 +47,10 @@ void store_hold_log(struct store *store, bool holds) {
     log_writer_hold(store->log, holds);
 }
 
+struct duration store_quickest_sync(const struct store *store) {
+    return store->log->quickest_sync;
+}
+
 bool store_has_held_log(const struct store *store) {
     return store->log->has_held;
 }

@@ -132,7 +132,8 @@ static void start_write(struct log_writer *log, struct effects *effects) {
         segment->size = log->offset;
 }
 
-static void start_sync(struct log_writer *log, struct effects *effects) {
+static void start_sync(struct log_writer *log, struct instant now, struct effects *effects) {
+    log->sync_began = now;
     log->sync_target = log->written;
     log->sync_offset = log->offset;
     log->sync_due = INSTANT_NEVER; /* until something is written that this sync does not cover */
@@ -174,7 +175,7 @@ void log_writer_pump(struct log_writer *log, struct instant now, uint64_t *next_
     if (instant_reached(now, log_receipt_deadline(&log->receipt)))
         log_receipt_sync(&log->receipt, log->tickets, effects);
     if (sync_is_due(log, now))
-        start_sync(log, effects);
+        start_sync(log, now, effects);
     prepare_next(log, next_file, effects);
     if (log->filling_count == 0 || log->write_wait.pending || log->unwritten || gathers(log))
         return;
@@ -192,9 +193,12 @@ static void on_written(struct log_writer *log, struct instant now) {
         log->sync_due = instant_after(now, log->interval);
 }
 
-static void on_synced(struct log_writer *log) {
+static void on_synced(struct log_writer *log, struct instant now) {
     if (sync_is_pending(log))
         return;
+    struct duration took = duration_between(log->sync_began, now);
+    if (log->quickest_sync.nanoseconds == 0 || took.nanoseconds < log->quickest_sync.nanoseconds)
+        log->quickest_sync = took;
     log->name_synced = true;
     log->receipt.is_due = log->receipt.is_kept;
     if (!log->receipt.is_due)
@@ -242,7 +246,7 @@ enum log_progress log_writer_on_done(struct log_writer *log, const struct disk_w
     if (wait == &log->write_wait)
         on_written(log, now);
     else
-        on_synced(log);
+        on_synced(log, now);
     return LOG_GOES_ON;
 }
 

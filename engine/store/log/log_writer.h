@@ -71,6 +71,8 @@ struct log_writer {
     uint64_t sync_offset; /* of the segment: where the last sync that was asked for ends */
     /* Of the interval policy: an interval after the oldest write that no sync covers. */
     struct instant sync_due;
+    struct instant sync_began;
+    struct duration quickest_sync; /* 0: none has ended */
 
     struct log_segment *segments; /* oldest first; the last is the open one */
     uint32_t segment_count, segment_capacity;

@@ -24,7 +24,6 @@ static void take_for_behind(struct small_cluster *cluster, uint32_t node, uint32
     struct node *own = small_cluster_node(cluster, node);
     uint32_t member = member_at(cluster, node, other);
     peer_note_wanted(own->peers->members[member], own->now);
-    assert_true(admission_is_behind(own, member));
 }
 
 /* A node learns of it by the next write. This one goes to the replicas of "k". */
@@ -90,8 +89,10 @@ static void a_strict_read_whose_repair_succeeds_leaves_a_spared_owner_alone(void
     struct small_cluster *cluster = start_with_stale_node();
     small_cluster_freeze(cluster, 2, true);
     read_sparing_node_2(cluster);
-    const struct admission *admission = &small_cluster_node(cluster, 0)->coordinator->admission;
-    assert_int_equal(admission->members[member_at(cluster, 0, 2)].window.count, 0);
+    struct node *reader = small_cluster_node(cluster, 0);
+    const struct lane *lanes =
+        admission_lanes(reader, keyspace_of(reader, bytes_of_text("k")), member_at(cluster, 0, 2));
+    assert_int_equal(lanes[LANE_READ].held, 0);
     small_cluster_freeze(cluster, 2, false);
     small_cluster_destroy(cluster);
 }

@@ -58,9 +58,9 @@ struct reply_claim {
 
 struct reply_slot {
     bool is_done;
-    bool is_turned_away;   /* its operations are refused, because the node is overloaded */
     bool is_silent;        /* the client wants no reply to this one */
     bool is_scripts_error; /* the reply at hand is an error whose text a script has chosen */
+    struct busy_cause turned_away; /* its operations are refused */
     const struct command *command;
     const struct command *rejected; /* without a `command`: what was asked for, if that is known */
     struct instant parsed_at;

@@ -30,9 +30,9 @@ void session_submit(struct session *session, uint64_t sequence, uint32_t index,
     operation->heard = session->heard;
     operation->from_session = true;
     const struct reply_slot *slot = reply_queue_slot(&session->queue, sequence);
-    operation->is_turned_away = slot->is_turned_away;
+    operation->turned_away = slot->turned_away;
     operation->tag = sequence << SESSION_TAG_BITS | index;
-    if (slot->chain.behind != 0 && !slot->is_turned_away)
+    if (slot->chain.behind != 0 && slot->turned_away.kind == BUSY_NOT)
         write_chain_hold(session, sequence, operation);
     else
         node_submit(session->node, operation);

@@ -39,9 +39,12 @@ struct script_cache *node_scripts(struct node *node);
 const struct host_report *node_host_report(const struct node *node);
 /* Where sessions count what they hold, and stand in line. So this wakes clients_serve(). */
 struct budget *node_budget(struct node *node);
-/* Whether a command on keys may begin: admission_queue.h. */
+/* Whether any command on keys may begin, and else whether this one may: admission_queue.h. */
+bool node_admits_all(const struct node *node);
 MUST_USE enum turn node_ask_turn(struct node *node, struct admission_place *place,
-                                 const struct admission_wish *wish);
+                                 const struct admission_wish *wish, struct busy_cause *cause);
+/* The client has gone without its answer. */
+void node_note_impatience(struct node *node, const struct admission_place *place);
 /* The session need not be waiting. */
 void node_give_up_turn(struct node *node, struct admission_place *place);
 /* The client has given the password, or has taken it back by RESET. */

@@ -139,7 +139,7 @@ static void submit_large(struct session *session, struct large_read *read) {
 
 static void refuse_large(struct session *session) {
     struct large_read read = take_first(&session->larges);
-    read.operation.is_turned_away = true;
+    read.operation.turned_away.kind = BUSY_MEMORY;
     submit_large(session, &read);
 }
 

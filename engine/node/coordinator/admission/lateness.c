@@ -7,7 +7,7 @@ static uint64_t debt_max(const struct lateness_rules *rules) {
 }
 
 /* A member may have been slow from the first answer on, so only so much passes for distance. The
- * margin is below the target of the member's window, at which admission holds a queue. */
+ * margin is below the threshold of the member's lanes, at which admission holds a queue. */
 static uint64_t timely_max(const struct lateness *lateness, const struct lateness_rules *rules) {
     uint64_t timeout = rules->timeout.nanoseconds, least = lateness->least.nanoseconds;
     return (least == 0 ? timeout / 4 : min_u64(least, timeout / 4)) + timeout / 16;

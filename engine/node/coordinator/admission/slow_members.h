@@ -55,8 +55,8 @@ void slow_members_note_ailment(struct node *node, enum health ailment);
 void slow_members_beat(struct node *node);
 
 bool slow_members_has(const struct node *node, uint32_t member);
-/* Whether the member is slow, and has a queue. Its window alone would let that queue grow without
- * bound, because a window forgets the questions of requests that have timed out. */
+/* Whether the member is slow, and has a queue. Its credit alone would let that queue grow without
+ * bound, because a request that times out returns its credit. */
 bool slow_members_is_backed_up(const struct node *node, uint32_t member);
 enum standing slow_members_standing(const struct node *node, uint32_t member);
 

@@ -194,9 +194,18 @@ struct budget *node_budget(struct node *node) {
     return &node->budget;
 }
 
+bool node_admits_all(const struct node *node) {
+    (void)node;
+    return false;
+}
+
+void node_note_impatience(struct node *node, const struct admission_place *place) {
+    (void)node, (void)place;
+}
+
 enum turn node_ask_turn(struct node *node, struct admission_place *place,
-                        const struct admission_wish *wish) {
-    (void)node, (void)place, (void)wish;
+                        const struct admission_wish *wish, struct busy_cause *cause) {
+    (void)node, (void)place, (void)wish, (void)cause;
     return TURN_NOW;
 }
 

@@ -1,0 +1,52 @@
+#include "engine/node/client/session/shedding.h"
+
+static struct instant after_halves(struct instant now, struct duration timeout, uint64_t halves) {
+    return instant_after(now, (struct duration){halves * (timeout.nanoseconds / 2)});
+}
+
+static void pass_time(struct shedding *shedding, struct duration timeout, struct instant now) {
+    if (instant_before(now, shedding->period_ends))
+        return;
+    shedding->served_before = shedding->served;
+    shedding->served = 0;
+    shedding->period_ends = after_halves(now, timeout, 1);
+}
+
+void shedding_note_waiter(struct shedding *shedding, struct duration timeout, struct instant now) {
+    pass_time(shedding, timeout, now);
+    struct instant until = after_halves(now, timeout, 1);
+    uint64_t servable = (uint64_t)shedding->served_before * 3 / 2;
+    if (++shedding->waiting > (shedding->short_until.nanoseconds == 0 ? 2 : 1) * servable &&
+        instant_before(shedding->short_until, until))
+        shedding->short_until = until;
+}
+
+void shedding_note_served(struct shedding *shedding, struct duration timeout, struct instant now) {
+    pass_time(shedding, timeout, now);
+    shedding->served++;
+}
+
+/* The rate before the first refusal may have been that of a pause, so it is measured anew. */
+void shedding_note_refusal(struct shedding *shedding, struct duration timeout, struct instant now) {
+    if (instant_reached(now, shedding->overloaded_until))
+        *shedding = (struct shedding){.waiting = shedding->waiting,
+                                      .served_before = UINT32_MAX,
+                                      .period_ends = after_halves(now, timeout, 1)};
+    shedding->overloaded_until = after_halves(now, timeout, 2);
+}
+
+void shedding_note_gone(struct shedding *shedding, struct duration waited, struct duration timeout,
+                        struct instant now) {
+    if (waited.nanoseconds <= timeout.nanoseconds / 8 || waited.nanoseconds >= timeout.nanoseconds)
+        return;
+    shedding_note_refusal(shedding, timeout, now);
+    shedding->short_until = after_halves(now, timeout, 32);
+}
+
+/* With what a timely request takes, the client has its answer within the timeout. */
+struct duration shedding_patience(const struct shedding *shedding, struct duration timeout,
+                                  struct instant now) {
+    bool is_short =
+        instant_before(now, instant_earlier(shedding->overloaded_until, shedding->short_until));
+    return (struct duration){timeout.nanoseconds / 8 * (is_short ? 1 : 6)};
+}

@@ -1,0 +1,34 @@
+/* shedding: how long the readers or the writers of one keyspace may wait for credit.
+ *
+ * A command waits for three quarters of request_timeout. Once one has waited in vain, the keyspace
+ * is overloaded, until nobody was refused for a timeout. A long line then only makes all answers
+ * late, so commands wait for an eighth of the timeout while
+ *
+ *     more wait than could be served in the long time (at first: twice as many), or
+ *     a client has lately given up while it waited.
+ *
+ * So clients that await each answer get the long time back, if that serves them all.
+ *
+ * Source: Maurer, "Fail at scale", 2015. */
+#ifndef DUNLIN_NODE_SHEDDING_H
+#define DUNLIN_NODE_SHEDDING_H
+
+#include "engine/base/units.h"
+
+/* The zero value has seen no overload. */
+struct shedding {
+    uint32_t waiting;
+    uint32_t served, served_before; /* in this half of a timeout, and in the one before */
+    struct instant period_ends, overloaded_until, short_until;
+};
+
+void shedding_note_waiter(struct shedding *shedding, struct duration timeout, struct instant now);
+void shedding_note_served(struct shedding *shedding, struct duration timeout, struct instant now);
+void shedding_note_refusal(struct shedding *shedding, struct duration timeout, struct instant now);
+/* A client has left so long after its command had begun to wait. */
+void shedding_note_gone(struct shedding *shedding, struct duration waited, struct duration timeout,
+                        struct instant now);
+struct duration shedding_patience(const struct shedding *shedding, struct duration timeout,
+                                  struct instant now);
+
+#endif

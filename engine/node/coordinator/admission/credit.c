@@ -1,0 +1,166 @@
+#include "engine/node/coordinator/admission/credit.h"
+
+#include "engine/base/check.h"
+
+enum { PARTS = 1024 };
+
+/* A write may wait for one sync and then for its own, so the base counts twice. All lanes with a
+ * small base have the same threshold, because the greatest one in a queue would take all of it. */
+static void set_base(struct lane *lane, uint64_t base) {
+    uint64_t eighth = lane->timeout / 8, target = lane->kind >= LANE_FORWARD ? 2 * eighth : eighth;
+    uint64_t most = max_u64(4 * eighth, min_u64(2 * base + eighth / 2, 5 * eighth));
+    lane->base = base;
+    lane->threshold = min_u64(max_u64(target, 2 * base + target / 2), most);
+}
+
+static bool awaits_slow_syncs(const struct lane *lane) {
+    return lane->syncs_slowly && lane->base > lane->timeout / 32;
+}
+
+/* Until it meets a queue, such a lane cannot wait for many doublings. */
+static bool is_starting(const struct lane *lane) {
+    return awaits_slow_syncs(lane) && lane->busy_until.nanoseconds == 0;
+}
+
+/* Beside a queue the limit grows slowly, or quick answers, as from a cache, would outvote the
+ * others. A slow sync leaves little margin, so it also counts that no queue shows. */
+static void grow(struct lane *lane, uint64_t cost, uint64_t took, struct instant now) {
+    bool is_busy = lane_is_busy(lane, now);
+    uint64_t parts = min_u64(is_busy ? PARTS / 4 : PARTS, (lane->threshold - took) * PARTS / took);
+    if (!is_busy && awaits_slow_syncs(lane) && took <= 2 * lane->base + lane->timeout / 256)
+        parts = is_starting(lane) ? 3 * PARTS : max_u64(parts, PARTS / 2);
+    if (parts >= PARTS)
+        lane->doubles_until = instant_after(now, (struct duration){lane->threshold});
+    lane->limit += cost * parts / PARTS;
+}
+
+/* Late with next to no load: the way has become longer, or the sync slower. It may also be the
+ * queue of many other lanes, so the base rises only so far. */
+static void raise_base(struct lane *lane, uint64_t took) {
+    uint64_t most = min_u64(took, lane->timeout / (lane->limit <= LANE_FLOOR + LANE_UNIT ? 4 : 8));
+    if (lane->limit < LANE_FIRST / 2 && took < lane->timeout && lane->base < most)
+        set_base(lane, lane->base + (most - lane->base) / 8);
+}
+
+static void learn(struct lane *lane, const struct ticket *ticket, uint64_t took,
+                  struct instant now) {
+    uint64_t load = max_u64(ticket->load, lane->held), cost = ticket->cost;
+    if (took > min_u64(2 * lane->base + lane->timeout / 32, lane->threshold))
+        lane->busy_until =
+            instant_after(now, (struct duration){max_u64(lane->timeout / 2, 2 * lane->threshold)});
+    if (took > lane->threshold)
+        lane->limit = min_u64(lane->limit, max_u64(2 * load, LANE_FIRST));
+    if ((is_starting(lane) ? 4 : 2) * load < lane->limit)
+        return; /* the limit has played no part */
+    lane->limit += min_u64(cost, lane->limit) * LANE_UNIT / lane->limit;
+    uint64_t needed = took >= lane->timeout ? 2 * took : took; /* it might have taken far longer */
+    if (took <= lane->threshold)
+        grow(lane, cost, took, now);
+    else
+        lane_cut(lane, cost * (PARTS - lane->threshold * PARTS / needed) / PARTS);
+    raise_base(lane, took);
+}
+
+void credit_deinit(struct credit *credit) {
+    for (uint32_t keyspace = 0; keyspace < NODE_KEYSPACES_MAX; keyspace++) {
+        for (uint32_t member = 0; member < credit->members[keyspace].count; member++)
+            memory_release(credit->members[keyspace].items[member]);
+        LIST_DEINIT(&credit->members[keyspace]);
+    }
+}
+
+uint64_t credit_held(const struct credit *credit) {
+    uint64_t held = 0, full = 0;
+    for (uint32_t keyspace = 0; keyspace < NODE_KEYSPACES_MAX; keyspace++) {
+        for (uint32_t member = 0; member < credit->members[keyspace].count; member++) {
+            const struct lane *lane = credit->members[keyspace].items[member];
+            for (uint32_t kind = 0; lane != NULL && kind < LANE_KINDS; kind++, lane++) {
+                CHECK(lane->asked <= lane->held && lane->is_full == (lane->held >= lane->limit));
+                held += lane->held;
+                full += lane->is_full;
+            }
+        }
+    }
+    CHECK(full == credit->full);
+    return held;
+}
+
+struct lane *credit_open(struct credit *credit, uint32_t keyspace, uint32_t member,
+                         const struct lane_path *path) {
+    while (credit->members[keyspace].count <= member)
+        *LIST_ADD(&credit->members[keyspace]) = NULL;
+    CHECK(credit->members[keyspace].items[member] == NULL);
+    struct lane *lanes = memory_allocate(LANE_KINDS * sizeof *lanes);
+    for (uint8_t kind = 0; kind < LANE_KINDS; kind++) {
+        uint64_t first = kind >= LANE_FORWARD ? LANE_FIRST / 2 : LANE_FIRST;
+        uint64_t sync = kind == LANE_READ ? 0 : path->sync.nanoseconds;
+        uint64_t further = kind == LANE_UPDATE ? 2 : kind == LANE_FORWARD;
+        uint64_t base = path->trip.nanoseconds + further * path->longest_trip.nanoseconds + sync;
+        lanes[kind] = (struct lane){.limit = path->is_far ? 8 * first : first,
+                                    .timeout = credit->timeout.nanoseconds,
+                                    .member = member,
+                                    .keyspace = (uint8_t)keyspace,
+                                    .kind = kind,
+                                    .syncs_slowly = sync > credit->timeout.nanoseconds / 32};
+        set_base(&lanes[kind], max_u64(base, credit->timeout.nanoseconds / 32));
+    }
+    return credit->members[keyspace].items[member] = lanes;
+}
+
+static void set_held(struct credit *credit, struct lane *lane, uint64_t held) {
+    lane->held = held;
+    if (lane->is_full == (held >= lane->limit))
+        return;
+    lane->is_full = !lane->is_full;
+    credit->full = lane->is_full ? credit->full + 1 : credit->full - 1;
+}
+
+struct ticket *credit_find(const struct credit_tickets *tickets, uint32_t member,
+                           enum lane_kind kind) {
+    for (uint32_t i = 0; i < tickets->count; i++) {
+        if (tickets->items[i].lane->member == member && tickets->items[i].lane->kind == kind)
+            return &tickets->items[i];
+    }
+    return NULL;
+}
+
+/* A question without an answer teaches something only when it is late already, and one that ends in
+ * the step that began it has stood in no queue. */
+static void settle(struct credit *credit, const struct ticket *ticket, bool is_answered,
+                   struct instant now) {
+    struct lane *lane = ticket->lane;
+    if (ticket->number != 0) {
+        uint64_t took = duration_between(ticket->asked_at, now).nanoseconds;
+        lane->moved_at = is_answered ? now : lane->moved_at;
+        if (is_answered && took != 0 && took < lane->base)
+            set_base(lane, took);
+        if (took > (is_answered ? 0 : max_u64(lane->threshold, lane->timeout / 2)))
+            learn(lane, ticket, took, now);
+        lane->asked -= ticket->cost;
+    }
+    set_held(credit, lane, lane->held - ticket->cost);
+}
+
+void credit_take(struct credit *credit, struct credit_tickets *tickets, struct lane *lane,
+                 uint64_t bytes, uint64_t number, struct instant now) {
+    struct ticket *ticket = credit_find(tickets, lane->member, lane->kind);
+    if (ticket != NULL)
+        settle(credit, ticket, false, now);
+    else
+        ticket = LIST_ADD(tickets);
+    set_held(credit, lane, lane->held + LANE_UNIT + bytes);
+    *ticket = (struct ticket){lane, number, LANE_UNIT + bytes, lane->held, now};
+    if (number == 0)
+        return;
+    if (lane->asked == 0)
+        lane->moved_at = now;
+    lane->asked += ticket->cost;
+}
+
+void credit_return(struct credit *credit, struct credit_tickets *tickets, struct ticket *ticket,
+                   bool is_answered, struct instant now) {
+    if (ticket == NULL)
+        return;
+    settle(credit, ticket, is_answered, now);
+    *ticket = tickets->items[--tickets->count];
+}

@@ -1,0 +1,104 @@
+/* credit: how much this node may have in flight. A *lane* holds it for one replica, this node
+ * included, one keyspace and one kind of question. It comes back with that replica's own answer,
+ * however early the client had its. In each round trip:
+ *
+ *     limit = limit * threshold / time taken + one request
+ *     threshold = request_timeout / 8, or / 4 if the replica asks others; more for a long way
+ *
+ * The factor bounds the queue, whether it stands before a disk, a processor or a link. The added
+ * request gives equal shares to the lanes of all nodes and keyspaces that meet in one queue.
+ *
+ *     if (!lane->is_full)
+ *         credit_take(&credit, &tickets, lane, bytes, number, now);
+ *     ... credit_return(&credit, &tickets, credit_find(&tickets, member, LANE_WRITE), true, now);
+ *
+ * Source: Wei, Jin, Low and Hegde, "FAST TCP", 2006. */
+#ifndef DUNLIN_NODE_CREDIT_H
+#define DUNLIN_NODE_CREDIT_H
+
+#include "engine/base/list.h"
+#include "engine/base/min_max.h"
+#include "engine/node/core/node_config.h"
+
+/* The replica answers the first two by itself. For the others it coordinates. */
+enum lane_kind { LANE_READ, LANE_WRITE, LANE_FORWARD, LANE_UPDATE, LANE_KINDS };
+
+/* Credit counts bytes. A request costs one unit, and the bytes of its value. */
+enum { LANE_UNIT = 4096, LANE_FLOOR = 2 * LANE_UNIT, LANE_FIRST = 16 * LANE_UNIT };
+
+struct lane {
+    uint64_t limit, held, asked;       /* `asked` is the part of `held` that awaits an answer */
+    uint64_t timeout, base, threshold; /* nanoseconds; `base` is the least time of an answer */
+    struct instant moved_at;           /* the last answer, or the first question after none */
+    struct instant busy_until;         /* an answer has lately stood in a queue */
+    struct instant doubles_until;      /* the limit is still being found */
+    uint32_t member;
+    uint8_t keyspace, kind;
+    bool is_full, syncs_slowly;
+    /* The line of those who wait for it: admission_queue.c. */
+    struct admission_place *first, *last;
+    struct instant next_look; /* The first may be able to do without the lane by then. */
+    struct lane *next_with_line;
+};
+
+/* What is known of the way before the first answer, which may already have stood in a queue. */
+struct lane_path {
+    struct duration trip, sync;
+    struct duration longest_trip; /* to any member that the replica may ask */
+    bool is_far; /* in another data centre: each doubling takes long, so it begins with more */
+};
+
+struct credit {
+    struct duration timeout;
+    LIST_OF(struct lane *) members[NODE_KEYSPACES_MAX]; /* LANE_KINDS lanes each, or null */
+    uint32_t full;                                      /* lanes */
+};
+
+/* A request has one at most for each member and kind. */
+struct ticket {
+    struct lane *lane;
+    uint64_t number;     /* of the question; 0: the credit is reserved, and nothing was asked yet */
+    uint64_t cost, load; /* `load`: what the lane held with it */
+    struct instant asked_at;
+};
+
+struct credit_tickets {
+    struct ticket *items;
+    uint32_t count, capacity;
+};
+
+void credit_deinit(struct credit *credit);
+/* What all lanes hold. Checks them. */
+uint64_t credit_held(const struct credit *credit);
+/* Makes the lanes of a member, and returns them. */
+struct lane *credit_open(struct credit *credit, uint32_t keyspace, uint32_t member,
+                         const struct lane_path *path);
+/* Takes credit, also from a full lane. It replaces an earlier ticket of that member and kind. */
+void credit_take(struct credit *credit, struct credit_tickets *tickets, struct lane *lane,
+                 uint64_t bytes, uint64_t number, struct instant now);
+/* Null if there is none, which credit_return() takes too. */
+struct ticket *credit_find(const struct credit_tickets *tickets, uint32_t member,
+                           enum lane_kind kind);
+void credit_return(struct credit *credit, struct credit_tickets *tickets, struct ticket *ticket,
+                   bool is_answered, struct instant now);
+
+/* Before credit_return(), if the replica has refused the question, or it was late. */
+static inline void lane_cut(struct lane *lane, uint64_t bytes) {
+    lane->limit = max_u64(lane->limit, LANE_FLOOR + bytes) - bytes;
+}
+
+static inline bool lane_is_silent(const struct lane *lane, uint64_t longer, struct instant now) {
+    return lane->asked > 0 && duration_between(lane->moved_at, now).nanoseconds > longer;
+}
+
+static inline bool lane_is_busy(const struct lane *lane, struct instant now) {
+    return instant_before(now, lane->busy_until);
+}
+
+/* Only an idle lane takes extra work: hedges, hints, and the share of a replica that is spared. */
+static inline bool lane_is_idle(const struct lane *lane, struct instant now) {
+    uint64_t most = min_u64(2 * lane->base + lane->timeout / 16, lane->threshold);
+    return !lane_is_busy(lane, now) && !lane_is_silent(lane, most, now);
+}
+
+#endif

@@ -1,0 +1,83 @@
+#include "engine/node/client/session/shedding.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+static const struct duration TIMEOUT = {2000000000};
+enum { LONG = 1500, SHORT = 250 };
+
+static struct instant at(uint64_t milliseconds) {
+    return (struct instant){milliseconds * 1000000};
+}
+
+static uint64_t patience(const struct shedding *shedding, uint64_t milliseconds) {
+    return shedding_patience(shedding, TIMEOUT, at(milliseconds)).nanoseconds / 1000000;
+}
+
+/* A hundred are served in each second, while so many wait. */
+static void serve(struct shedding *shedding, uint32_t waiting, uint64_t from, uint64_t until,
+                  bool refuses) {
+    for (uint64_t now = from; now < until; now += 10) {
+        shedding->waiting = waiting - 1;
+        shedding_note_served(shedding, TIMEOUT, at(now));
+        shedding_note_waiter(shedding, TIMEOUT, at(now));
+        if (refuses)
+            shedding_note_refusal(shedding, TIMEOUT, at(now));
+    }
+}
+
+static void no_line_is_shortened_before_somebody_has_waited_in_vain(void **state) {
+    (void)state;
+    struct shedding shedding = {0};
+    serve(&shedding, 10000, 1000, 5000, false);
+    assert_int_equal(patience(&shedding, 5000), LONG);
+    shedding_note_refusal(&shedding, TIMEOUT, at(5000));
+    assert_int_equal(patience(&shedding, 5000), LONG);
+}
+
+static void a_flood_shortens_the_line_and_a_slight_overload_does_not(void **state) {
+    (void)state;
+    struct shedding flooded = {0}, slight = {0};
+    serve(&flooded, 450, 1000, 2100, true);
+    serve(&slight, 200, 1000, 9000, true);
+    assert_int_equal(patience(&flooded, 2100), SHORT);
+    assert_int_equal(patience(&slight, 9000), LONG);
+}
+
+static void clients_that_a_long_line_would_serve_get_it_back(void **state) {
+    (void)state;
+    struct shedding shedding = {0};
+    serve(&shedding, 450, 1000, 3000, true);
+    serve(&shedding, 170, 3000, 6000, true);
+    assert_int_equal(patience(&shedding, 6000), SHORT);
+    serve(&shedding, 128, 6000, 7100, true);
+    assert_int_equal(patience(&shedding, 7100), LONG);
+}
+
+static void a_client_that_leaves_shortens_the_line_while_refusals_go_on(void **state) {
+    (void)state;
+    struct shedding shedding = {0};
+    shedding_note_gone(&shedding, duration_of_milliseconds(100), TIMEOUT, at(1000));
+    assert_int_equal(patience(&shedding, 1000), LONG);
+    shedding_note_gone(&shedding, duration_of_milliseconds(1000), TIMEOUT, at(1000));
+    assert_int_equal(patience(&shedding, 1000), SHORT);
+    serve(&shedding, 50, 1000, 20000, true);
+    assert_int_equal(patience(&shedding, 20000), SHORT);
+    assert_int_equal(patience(&shedding, 22000), LONG);
+    shedding_note_refusal(&shedding, TIMEOUT, at(23000));
+    assert_int_equal(patience(&shedding, 23000), LONG);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(no_line_is_shortened_before_somebody_has_waited_in_vain),
+        cmocka_unit_test(a_flood_shortens_the_line_and_a_slight_overload_does_not),
+        cmocka_unit_test(clients_that_a_long_line_would_serve_get_it_back),
+        cmocka_unit_test(a_client_that_leaves_shortens_the_line_while_refusals_go_on),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
