@@ -2,7 +2,7 @@
 # proof: harness/judge/oracles/oracle_replicas.c
 # - may_be_unchosen(history, sample->ids[i]) ||
 name: consensus_unchosen_value_goes
-seed_offset: 23455
+seed_offset: 23618
 duration: 442199969ns
 cluster:
   clock_bound: 0

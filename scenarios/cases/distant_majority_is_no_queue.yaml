@@ -1,8 +1,8 @@
 # Quick local writes are followed by locks, whose majority spans two distant data centres. The nodes
 # are idle, so none may answer -BUSY.
-# proof: engine/node/coordinator/admission/admission.c
-# - take_off_consensus(node, request);
-# + ;
+# proof: engine/node/coordinator/admission/credit.c
+# - max_u64(target, 2 * base + target / 2)
+# + target
 name: distant_majority_is_no_queue
 seed_offset: 152
 duration: 11s

@@ -1,8 +1,8 @@
-# The disks take about 135 writes a second, and six times as many are asked for. The first burst
-# ends in doubt. If the window went on admitting its least limit, so would all later writes.
-# proof: engine/node/coordinator/admission/window.c
-# - if (window->pace == PACE_TIMELY)
-# + if (true)
+# The disks take about 135 writes a second, and six times as many are asked for. If the first credit
+# were not cut, all writes would end in doubt.
+# proof: engine/node/coordinator/admission/credit.c
+# - lane_cut(lane, cost * (PARTS
+# + lane_cut(lane, 0 * (PARTS
 name: overload_outlasts_its_first_burst
 duration: 8s
 cluster:

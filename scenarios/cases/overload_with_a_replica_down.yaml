@@ -1,8 +1,8 @@
-# With one of three nodes down, each write needs the other two. Writes that waited for a wanted
-# member left the node's window, so nothing limited the queue of the node's own disk.
-# proof: engine/node/coordinator/admission/admission.c
-# - return round->kind == ROUND_WRITE && quorum_round_asked_slot(
-# + return false && quorum_round_asked_slot(
+# With one of three nodes down, each write needs the other two. It must wait for credit with both,
+# or nothing limits the queues of their disks.
+# proof: engine/node/coordinator/admission/admission_gate.c
+# - return lane->is_full || (turn
+# + return false && (turn
 name: overload_with_a_replica_down
 duration: 11s
 converge_within: 120s

@@ -1,16 +1,7 @@
 # Increments cross slow links, and a node pauses. Afterwards none may get -BUSY.
-# proof: engine/node/coordinator/admission/admission.c
-# - take_off_distance(node, tickets, &tickets->members[at]);
-# +
-# proof: engine/node/coordinator/admission/window.c
-# - met_no_queue && window->limit_before_stall != 0
-# + false
 # proof: engine/node/coordinator/update_route.c
-# - await_owner(node, request, changes);
-# + await_owner(node, request, false);
-# proof: engine/node/coordinator/admission/window.c
-# - slowest = took;
-# + ;
+# - request->began, timeout)
+# + request->began, (struct duration){timeout.nanoseconds * 3 / 4})
 name: owner_stays_busy_after_a_pause
 seed_offset: 455976
 duration: 8s

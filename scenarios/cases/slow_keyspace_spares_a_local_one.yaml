@@ -1,8 +1,8 @@
 # The link between two data centres slows down, so nearly all writes are late. The few writes that
 # do not need the link must still be admitted.
-# proof: engine/node/coordinator/admission/admission.c
-# - if (took <= least + own->rules.target.nanoseconds)
-# + if (false && took <= least + own->rules.target.nanoseconds)
+# proof: engine/node/coordinator/admission/admission_gate.c
+# - return (idle & others) != 0 &&
+# + return (idle & others) == others &&
 name: slow_keyspace_spares_a_local_one
 duration: 23s
 cluster:

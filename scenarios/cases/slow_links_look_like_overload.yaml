@@ -1,8 +1,8 @@
 # Some writes of one key make more round trips than others. Admission must not take that for a
 # queue.
-# proof: engine/node/coordinator/admission/admission.c
-# - take_off_distance(node, tickets, &tickets->members[at]);
-# +
+# proof: engine/node/coordinator/admission/credit.c
+# - max_u64(target, 2 * base + target / 2)
+# + target
 name: slow_links_look_like_overload
 seed_offset: 9
 duration: 4s

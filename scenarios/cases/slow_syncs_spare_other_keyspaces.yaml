@@ -1,8 +1,8 @@
-# Writes that waited for slow syncs were all late, so the node took them for one queue and admitted
-# only probes. It then refused writes that need no sync, too.
+# Writes that wait for slow syncs are all late. If they shared their credit with writes that need no
+# sync, those would wait or be refused.
 # proof: engine/node/coordinator/admission/admission.c
-# - if (request->round.own_sync == OWN_SYNC_AWAITED && took
-# + if (false && took
+# - (uint32_t)(keyspace - node->keyspaces);
+# + 0 * (uint32_t)(keyspace - node->keyspaces);
 name: slow_syncs_spare_other_keyspaces
 seed_offset: 1
 duration: 20s

@@ -1,11 +1,8 @@
-# With one of three nodes down, writes stayed in the node's window until they were synced. Slow
-# syncs therefore filled it, although the disks had room for the load.
-# proof: engine/node/coordinator/admission/admission.c
-# - asked_slot(round, node->self) != NULL;
-# + asked_slot(round, node->self) != NULL ? true : round->own_sync == OWN_SYNC_AWAITED;
-# proof: engine/node/coordinator/admission/admission.c
-# - if (request->round.own_sync == OWN_SYNC_AWAITED && took
-# + if (false && took
+# With one of three nodes down, writes hold their credit until they are synced. It must grow quickly
+# enough for slow syncs, because the disks have room for the load.
+# proof: engine/node/coordinator/admission/credit.c
+# - return lane->syncs_slowly &&
+# + return false &&
 name: slow_syncs_with_a_replica_down
 duration: 12s
 cluster: {nodes: 3, partitions: 64, keyspace: {n: 3, r: 2, w: 2, dw: 2}}

@@ -1,10 +1,10 @@
-# A waiting command changes between the line for a member and the line for writes. If it went to the
-# back each time, it would get neither a turn nor -BUSY before its client gives up.
+# A waiting command changes between the lines of several lanes. If it went to the back each time, it
+# would get neither a turn nor -BUSY before its client gives up.
 # proof: engine/node/client/session/admission_queue.c
-# - index == ADMISSION_ARRIVALS ? NULL : first_after
-# + true ? NULL : first_after
+# - is_for_credit ? first_after(
+# + false ? first_after(
 name: command_changes_its_line
-seed_offset: 982102
+seed_offset: 982114
 duration: 11s
 cluster:
   partitions: 64

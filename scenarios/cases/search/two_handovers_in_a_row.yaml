@@ -1,8 +1,8 @@
 # A slow link makes two owners of a key step back, and they return one after the other. An update
 # waits for both handovers, and must not get -BUSY from an idle cluster.
 # proof: engine/node/coordinator/update_route.c
-# - await_owner(node, request, changes);
-# + await_owner(node, request, false);
+# - request->began, timeout)
+# + request->began, (struct duration){timeout.nanoseconds * 3 / 4})
 name: two_handovers_in_a_row
 duration: 6s
 seed_offset: 359482

@@ -1,14 +1,8 @@
-# A slower link and a pause narrow the admission window, which must be wide again when they end.
-# proof: engine/node/coordinator/admission/admission.c
-# - take_off_distance(node, tickets, &tickets->members[at]);
-# +
-# proof: engine/node/coordinator/admission/window.c
-# - met_no_queue && window->limit_before_stall != 0
-# + false
-# proof: engine/node/coordinator/admission/window.c
-# - slowest = took;
-# + ;
-name: window_stays_narrow_after_a_fault
+# A slower link and a pause cut the credit, which must grow again when they end.
+# proof: engine/node/coordinator/admission/credit.c
+# - lane->limit += cost * parts / PARTS;
+# + (void)cost;
+name: credit_returns_after_a_fault
 seed_offset: 863565
 duration: 8s
 cluster:

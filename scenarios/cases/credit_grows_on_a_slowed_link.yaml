@@ -1,9 +1,9 @@
-# n1's links become slow, and some requests cross them twice. Its window must widen all the same.
-# proof: engine/node/coordinator/admission/window.c
-# - slowest = took;
-# + ;
-name: window_widens_on_a_slowed_link
-seed_offset: 7
+# n1's links become slow, and some requests cross them twice. Its credit must grow all the same.
+# proof: engine/node/coordinator/admission/credit.c
+# - lane->limit += cost * parts / PARTS;
+# + (void)cost;
+name: credit_grows_on_a_slowed_link
+seed_offset: 8
 duration: 8s
 cluster: {nodes: 3, partitions: 8, request_timeout: 2s, keyspace: {n: 3, linearizable: false, dw: 0}}
 clients:
