@@ -17,13 +17,19 @@
 
 enum { KEYS = 300 };
 
+/* A write that waits for a start longer than request_timeout is refused as an old one. */
+static void configure(struct node_config *config) {
+    repair_cluster_repairs_often(config);
+    config->reconnect_after = duration_of_milliseconds(100);
+}
+
 static struct small_cluster *create(uint32_t nodes) {
     struct small_cluster_options options = {.nodes = nodes,
                                             .n = 3,
                                             .r = 1,
                                             .w = 1,
                                             .sloppy = true,
-                                            .configure = repair_cluster_repairs_often};
+                                            .configure = configure};
     struct small_cluster *cluster = small_cluster_create(&options);
     small_cluster_start_all(cluster);
     return cluster;
