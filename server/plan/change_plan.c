@@ -6,6 +6,7 @@
 #include "engine/cluster/map/cluster_map_change.h"
 #include "engine/cluster/map/cluster_map_text.h"
 #include "server/plan/change_keyspace.h"
+#include "server/plan/unused_centre.h"
 #include "server/text/quoting.h"
 
 #include <stdlib.h>
@@ -199,6 +200,21 @@ static void warn_of_places(struct change_plan *plan) {
     }
 }
 
+static void warn_of_centres(struct change_plan *plan) {
+    uint32_t count;
+    const struct keyspace_config *keyspaces =
+        map_target_keyspaces(cluster_map_contents(plan->then), &count);
+    for (uint32_t i = 0; i < plan->member_count; i++) {
+        const struct plan_member *planned = &plan->members[i];
+        struct bytes name = planned->member->name, centre = planned->member->datacentre;
+        if (planned->leaves)
+            continue;
+        unused_centre_warn_of_none(keyspaces, count, name, centre, &plan->warnings);
+        if ((planned->is_new || planned->is_changed) && planned->copies_then == 0)
+            unused_centre_warn_of_other(keyspaces, count, name, centre, &plan->warnings);
+    }
+}
+
 /* A partition is the least that a node can have more than another. */
 static void warn_of_partitions(struct change_plan *plan) {
     enum { COPIES_MIN = 16 }; /* for each node: one more is then 6 % */
@@ -229,6 +245,7 @@ bool change_plan_make(struct change_plan *plan, const struct cluster_map *map,
     list_members(plan);
     count_copies(plan);
     warn_of_places(plan);
+    warn_of_centres(plan);
     warn_of_partitions(plan);
     change_keyspace_warn(plan->now, cluster_map_contents(plan->then), &plan->warnings);
     return true;

@@ -13,6 +13,7 @@
 #include "server/files/whole_file.h"
 #include "server/offline/stored_map.h"
 #include "server/plan/change_sizes.h"
+#include "server/plan/unused_centre.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -84,6 +85,16 @@ static void warn_of_space(const struct change_client *client, const struct serve
     close(directory);
 }
 
+static void warn_of_centre(const struct cluster_map *map, const struct member_config *self) {
+    struct buffer text = {0};
+    uint32_t count;
+    const struct keyspace_config *keyspaces =
+        map_target_keyspaces(cluster_map_contents(map), &count);
+    unused_centre_warn_of_none(keyspaces, count, self->name, self->datacentre, &text);
+    note_report_warnings(NULL, buffer_bytes(&text));
+    buffer_deinit(&text);
+}
+
 /* Tells the member that gave the map that this node still waits. True when the cluster may let it
  * in by itself. */
 static bool say_that_it_waits(struct change_client *client, struct bytes name) {
@@ -113,6 +124,7 @@ static bool await_membership(struct change_client *client, const struct server_c
             was_told = false;
         } else if (!was_told) {
             warn_of_space(client, config);
+            warn_of_centre(client->map, self);
             note_report(NOTE_INFO, "this node is planned as a new member: %s",
                         is_automatic ? "the cluster lets it in by itself, and `dunlin cluster "
                                        "status` says what that waits for"

@@ -11,6 +11,7 @@ from real_cluster import Cluster, ask, ask_all, wait_until
 
 EAST, WEST = ("n1", "n3", "n5"), ("n2", "n4", "n6")
 SHARED = "keyspaces:\n  - {name: default, n: {east: 1, west: 1}}\n"
+LOCAL = "keyspaces:\n  - {name: default, n: {east: 2, west: 2}, r: local, w: local}\n"
 REGIONAL = SHARED + """  - {name: eastern, prefix: 'e:', n: {east: 2}}
   - {name: western, prefix: 'w:', n: {west: 2}, linearizable: true, home: west}
 """
@@ -114,6 +115,34 @@ class RegionalKeyspaces(BackupTest):
         said = self.dunlin("backup", "create", self.backups, "--address", cluster.address, code=1)
         self.assertIn("western", said)
         self.assertNotIn("default", said)
+
+    def test_status_says_in_which_data_centre_requests_have_stopped(self):
+        cluster = self.start(4, LOCAL)
+        cluster.kill("n4")
+        said = self.tool(cluster, "status", code=4)
+        for words in ("Reads of default go on in data centre east.",
+                      "Writes of default are stopped in data centre west for 100 % of its keys.",
+                      "partly stopped", "1 data centre"):
+            self.assertIn(words, said)
+        self.assertNotIn("rack", said)
+        self.assertRegex(said, "\nn4 +west +down")
+        status = json.loads(self.tool(cluster, "status", "--json", code=4).splitlines()[0])
+        self.assertEqual(status["keyspaces"][0]["stopped_in"]["reads"], {"east": 0, "west": 1})
+
+    def test_a_joining_node_is_told_that_it_would_get_no_key(self):
+        cluster = self.start(2, SHARED)
+        cluster.launch("n7", "--join", cluster.address)
+        warning = "n7 has no data centre"
+        wait_until(lambda: warning in cluster.log("n7"), "n7 warns")
+        wait_until(lambda: warning in self.tool(cluster, "plan"), "the plan warns")
+        self.tool(cluster, "commit", "--wait")
+        cluster.wait()
+        self.tool(cluster, "health", "--wait", "100s")
+        self.assertIn(warning, self.tool(cluster, "status"))
+        self.tool(cluster, "place", "n7", "--datacentre", "wets")
+        self.assertIn("names its data centre wets", self.tool(cluster, "plan"))
+        self.tool(cluster, "place", "n7", "--datacentre", "west")
+        self.assertNotIn("--datacentre", self.tool(cluster, "plan"))
 
     def test_keys_with_one_replica_come_back_after_they_have_moved(self):
         cluster = self.start(4, SINGLE)

@@ -36,10 +36,15 @@ static uint32_t count_units(const struct copies *copies, uint32_t unit) {
     return count;
 }
 
+/* Members without a rack share one in each data centre, and that is no rack. */
+static bool racks_are_centres(const struct copies *copies) {
+    return count_units(copies, FAILS_RACK) == count_units(copies, FAILS_DATACENTRE);
+}
+
 bool copies_have_unit(const struct copies *copies, enum failure_unit unit) {
     uint32_t count = count_units(copies, unit);
-    bool is_new = count > 1;
-    for (uint32_t smaller = FAILS_NODE; smaller < unit; smaller++) {
+    bool is_new = count > 1 && !(unit == FAILS_RACK && racks_are_centres(copies));
+    for (uint32_t smaller = FAILS_NODE; smaller < unit && smaller < FAILS_RACK; smaller++) {
         uint32_t other = count_units(copies, smaller);
         is_new = is_new && (other == 1 || count < other);
     }

@@ -84,7 +84,7 @@ static inline uint8_t *copies_lack(const struct copies *copies, uint32_t partiti
     return &copies->lacks[(size_t)partition * copies->member_count + member];
 }
 /* Whether margins for this unit say something new: the cluster has several, and fewer than of the
- * next smaller unit. */
+ * next smaller unit. Where each data centre is one rack, they count as data centres. */
 bool copies_have_unit(const struct copies *copies, enum failure_unit unit);
 
 /* A hint is refused if it does not fit, so the last hundredth of the limit does not count. */

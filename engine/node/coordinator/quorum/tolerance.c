@@ -308,6 +308,17 @@ static void question_init(struct question *question, const struct copies *copies
     find_sites(question);
 }
 
+static void question_deinit(struct question *question) {
+    moving_deinit(&question->moving);
+    ring_deinit(&question->ring);
+    memory_release(question->sites);
+}
+
+static struct placement place_of(const struct question *question, uint32_t partition) {
+    return partition_owners(&question->ring, &question->moving, &question->keyspace, question->n,
+                            (uint16_t)partition);
+}
+
 struct tolerance tolerance_of(const struct copies *copies, const struct keyspace_config *keyspace,
                               enum failure_unit unit, enum loss loss) {
     struct question question;
@@ -317,8 +328,7 @@ struct tolerance tolerance_of(const struct copies *copies, const struct keyspace
         data_search_init(&search, &question);
     struct tolerance worst = {.failures = UINT32_MAX};
     for (uint32_t partition = 0; partition < copies->ring.partition_count; partition++) {
-        struct placement place = partition_owners(
-            &question.ring, &question.moving, &question.keyspace, question.n, (uint16_t)partition);
+        struct placement place = place_of(&question, partition);
         struct tolerance found = loss == LOSES_COPIES ? of_data(&question, &place, &search)
                                                       : of_requests(&question, &place, loss);
         if (found.failures < worst.failures)
@@ -326,10 +336,22 @@ struct tolerance tolerance_of(const struct copies *copies, const struct keyspace
         worst.partitions += found.failures == worst.failures;
     }
     data_search_deinit(&search);
-    moving_deinit(&question.moving);
-    ring_deinit(&question.ring);
-    memory_release(question.sites);
+    question_deinit(&question);
     return worst;
+}
+
+uint32_t tolerance_stopped_at(const struct copies *copies, const struct keyspace_config *keyspace,
+                              enum loss loss, uint32_t member) {
+    CHECK(loss != LOSES_COPIES && copies->members[member].serves);
+    struct question question;
+    question_init(&question, copies, keyspace, FAILS_NODE);
+    uint32_t stopped = 0;
+    for (uint32_t partition = 0; partition < copies->ring.partition_count; partition++) {
+        struct placement place = place_of(&question, partition);
+        stopped += at_site(&question, &place, (struct site){member, UNIT_NONE}, loss).failures == 0;
+    }
+    question_deinit(&question);
+    return stopped;
 }
 
 /* The places of a next keyspace mean nothing in the present lists. */

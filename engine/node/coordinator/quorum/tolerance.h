@@ -34,6 +34,10 @@ struct tolerance {
 /* Where the copies follow a map, that has the keyspace's settings, and only the prefix counts. */
 struct tolerance tolerance_of(const struct copies *copies, const struct keyspace_config *keyspace,
                               enum failure_unit unit, enum loss loss);
+/* In how many partitions reads or writes fail now for the clients of one data centre: that of the
+ * member, which must serve. */
+uint32_t tolerance_stopped_at(const struct copies *copies, const struct keyspace_config *keyspace,
+                              enum loss loss, uint32_t member);
 /* The `failures` of nodes that the keyspace's settings would allow, or those that it is changing
  * to, if all members were well and nothing moved. */
 uint32_t tolerance_at_best(const struct copies *copies, const struct keyspace_config *keyspace,

@@ -1,4 +1,5 @@
 #include "server/text/json_values.h"
+#include "server/tools/cluster/status/status_centres.h"
 #include "server/tools/cluster/status/status_keyspaces.h"
 #include "server/tools/cluster/status/status_screen.h"
 #include "server/tools/cluster/status/status_waits.h"
@@ -70,6 +71,18 @@ static json_t *describe_node(const struct node_view *node, const struct node_ans
         {"checkpoints", info_count(answer, "checkpoints")});
 }
 
+static json_t *describe_centres(const struct cluster_view *view,
+                                const struct keyspace_verdict *keyspace, enum loss loss) {
+    struct centre_stops stops = status_centres_find(view, keyspace, loss);
+    json_t *shares = json_object();
+    for (uint32_t i = 0; i < stops.list.count; i++)
+        json_set(
+            shares, stops.list.items[i].name,
+            json_of_decimal((double)stops.list.items[i].partitions / view->partition_count, 4));
+    LIST_DEINIT(&stops.list);
+    return shares;
+}
+
 static json_t *describe_loss(const struct cluster_view *view, const struct tolerance *tolerance,
                              enum failure_unit unit) {
     bool is_lost = tolerance->failures == 0;
@@ -101,6 +114,10 @@ static json_t *describe_keyspace(const struct cluster_view *view,
     if (keyspace->config.database != SCOPE_ALL_DATABASES)
         json_set(described, "database",
                  json_of_count(keyspace->config.database - SCOPE_DATABASE_0));
+    if (keyspace->config.centres.count > 0)
+        json_set(described, "stopped_in",
+                 JSON_OBJECT_OF({"reads", describe_centres(view, keyspace, LOSES_READS)},
+                                {"writes", describe_centres(view, keyspace, LOSES_WRITES)}));
     json_set(described, "settings",
              status_keyspaces_describe(view, (uint32_t)(keyspace - view->keyspaces)));
     return described;

@@ -1,7 +1,9 @@
 #include "server/tools/cluster/status/status_screen.h"
 
 #include "server/plan/amounts.h"
+#include "server/plan/unused_centre.h"
 #include "server/tools/cluster/change/change_print.h"
+#include "server/tools/cluster/status/status_centres.h"
 #include "server/tools/cluster/status/status_keyspaces.h"
 #include "server/tools/cluster/status/status_waits.h"
 #include "server/tools/cluster/view/cluster_versions.h"
@@ -49,14 +51,18 @@ static void print_keyspace(const struct screen *screen, const struct cluster_vie
     if (keyspace->config.database != SCOPE_ALL_DATABASES)
         snprintf(name + strlen(name), sizeof name - strlen(name), " (db %d)",
                  (int)keyspace->config.database - SCOPE_DATABASE_0);
+    bool is_partial[LOSSES];
+    for (uint32_t loss = 0; loss < LOSSES; loss++)
+        is_partial[loss] = status_centres_differ(view, keyspace, (enum loss)loss);
     for (uint32_t unit = 0; unit < FAILURE_UNITS; unit++) {
         if (!view->has_unit[unit])
             continue;
         fprintf(screen->file, "%-*s", NAME_WIDTH_MAX + 2, unit == FAILS_NODE ? name : "");
         for (uint32_t loss = 0; loss < LOSSES; loss++) {
             const struct tolerance *now = &keyspace->now[unit][loss];
-            char cell[CELL_SIZE];
-            write_allowance(view, now, (enum failure_unit)unit, (enum loss)loss, cell);
+            char cell[CELL_SIZE] = "partly stopped";
+            if (!is_partial[loss])
+                write_allowance(view, now, (enum failure_unit)unit, (enum loss)loss, cell);
             print_cell(screen, cell, loss + 1 == LOSSES ? 0 : 16,
                        now->failures == 0   ? RED
                        : now->failures == 1 ? YELLOW
@@ -85,8 +91,27 @@ static void write_to_do(const struct node_view *node, char text[TO_DO_SIZE]) {
         add_to_do(text, "compare", compared, "partition");
 }
 
+static const char CENTRE_TITLE[] = "data centre";
+
+/* 0: all nodes are in one data centre, so the column is left out. */
+static int width_of_centres(const struct cluster_view *view) {
+    size_t longest = strlen(CENTRE_TITLE);
+    bool differ = false;
+    for (uint32_t i = 0; i < view->node_count; i++) {
+        size_t length = strlen(view->nodes[i].datacentre);
+        longest = length > longest ? length : longest;
+        differ |= strcmp(view->nodes[i].datacentre, view->nodes[0].datacentre) != 0;
+    }
+    return !differ ? 0 : longest < NAME_WIDTH_MAX ? (int)longest : NAME_WIDTH_MAX;
+}
+
+static void print_centre(FILE *file, const char *text, int width) {
+    if (width > 0)
+        fprintf(file, "%-*.*s  ", width, width, text);
+}
+
 static void print_node(const struct screen *screen, const struct cluster_view *view,
-                       const struct node_view *node, int width, int state_width) {
+                       const struct node_view *node, int width, int centre_width, int state_width) {
     struct amount bytes = {"-"}, progress = {""};
     char hints[CELL_SIZE] = "-", to_do[TO_DO_SIZE];
     if (node->answers) {
@@ -97,6 +122,7 @@ static void print_node(const struct screen *screen, const struct cluster_view *v
     if (node->not_held > 0 || node->to_compare > 0)
         progress = amount_of_progress(node->filled_percent, node->seconds_left);
     fprintf(screen->file, "%-*.*s  ", width, width, node->name);
+    print_centre(screen->file, node->datacentre[0] != 0 ? node->datacentre : "-", centre_width);
     print_cell(screen, node_state_name(node->state), state_width,
                node->state == STATE_UP ? NULL : RED);
     fprintf(screen->file, " %6.*f %%  %9s  %7s%s%s%s\n", share_decimals(view->node_count),
@@ -156,15 +182,19 @@ static void print_nodes(const struct screen *screen, const struct cluster_view *
     }
     int width = (int)(longest < NAME_WIDTH_MAX ? longest : NAME_WIDTH_MAX);
     bool folds = view->node_count > rows && well > 0;
-    if (!folds || well < view->node_count)
-        fprintf(screen->file, "%-*s  %-*s %8s  %9s  %7s  still to do\n", width, "node", state_width,
-                "state", "share", "bytes", "hints");
+    int centre_width = width_of_centres(view);
+    if (!folds || well < view->node_count) {
+        fprintf(screen->file, "%-*s  ", width, "node");
+        print_centre(screen->file, CENTRE_TITLE, centre_width);
+        fprintf(screen->file, "%-*s %8s  %9s  %7s  still to do\n", state_width, "state", "share",
+                "bytes", "hints");
+    }
     uint32_t place = 0;
     for (uint32_t left = rows; place < view->node_count && left > 0; place++) {
         const struct node_view *node = &view->nodes[view->by_name[place]];
         if (folds && node_view_is_well(node))
             continue;
-        print_node(screen, view, node, width, state_width);
+        print_node(screen, view, node, width, centre_width, state_width);
         left--;
     }
     /* The gravest first. */
@@ -252,12 +282,23 @@ static void print_repair(FILE *file, const char *name, const redisReply *info) {
                 name, timeouts, timeouts == 1 ? "" : "s");
 }
 
+static void print_missing_centre(FILE *file, const struct cluster_view *view,
+                                 const struct node_view *node) {
+    struct buffer line = {0};
+    for (uint32_t i = 0; i < view->keyspace_count && line.size == 0; i++)
+        unused_centre_warn_of_none(&view->keyspaces[i].config, 1, bytes_of_text(node->name),
+                                   bytes_of_text(node->datacentre), &line);
+    change_print_lines(file, &line, "warning: ");
+    buffer_deinit(&line);
+}
+
 /* What a node says of itself, or why it does not answer. */
 static void print_remarks(FILE *file, const struct cluster_view *view, uint32_t place) {
     const struct node_view *node = &view->nodes[view->by_name[place]];
     if (node->problem[0] != 0 && node->state != STATE_DOWN && !node->has_lone_clock &&
         !node->awaits_founding && !is_repeated(view, place))
         fprintf(file, "%s: %s\n", node->name, node->problem);
+    print_missing_centre(file, view, node);
     print_warnings(file, node->name, &view->answers[view->by_name[place]]);
     print_upkeep(file, node->name, view->answers[view->by_name[place]].info);
     print_repair(file, node->name, view->answers[view->by_name[place]].info);

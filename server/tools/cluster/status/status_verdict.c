@@ -1,6 +1,7 @@
 /* The line that matters most: how many more nodes may fail, and what comes first. */
 #include "server/plan/change_keyspace.h"
 #include "server/tools/cluster/change/change_print.h"
+#include "server/tools/cluster/status/status_centres.h"
 #include "server/tools/cluster/status/status_screen.h"
 
 #include <ctype.h>
@@ -76,6 +77,27 @@ static void print_names(FILE *file, const struct cluster_view *view,
         fprintf(file, " and %u others", tolerance->failures - shown);
 }
 
+/* False when it is the same everywhere, and nothing is printed. */
+static bool print_stopped_centres(FILE *file, const struct cluster_view *view,
+                                  const struct keyspace_verdict *keyspace, enum loss loss) {
+    struct centre_stops stops = status_centres_find(view, keyspace, loss);
+    bool differ = stops.differ;
+    for (uint32_t i = 0; differ && i < stops.list.count; i++) {
+        const struct centre_stop *stop = &stops.list.items[i];
+        fprintf(file, "%s of %.*s %s %s%s", loss == LOSES_READS ? "Reads" : "Writes",
+                (int)keyspace->config.name.size, (const char *)keyspace->config.name.data,
+                stop->partitions == 0 ? "go on" : "are stopped",
+                stop->name[0] == 0 ? "on nodes without a data centre" : "in data centre ",
+                stop->name);
+        if (stop->partitions > 0)
+            fprintf(file, " for %.3g %% of its keys",
+                    100.0 * stop->partitions / view->partition_count);
+        fputs(".\n", file);
+    }
+    LIST_DEINIT(&stops.list);
+    return differ;
+}
+
 /* What does not work now. */
 static void print_stopped(const struct screen *screen, const struct cluster_view *view,
                           const struct keyspace_verdict *keyspace) {
@@ -86,7 +108,8 @@ static void print_stopped(const struct screen *screen, const struct cluster_view
     };
     for (uint32_t loss = 0; loss < LOSSES; loss++) {
         const struct tolerance *now = &keyspace->now[view->unit][loss];
-        if (now->failures == 0)
+        if (now->failures == 0 &&
+            !print_stopped_centres(screen->file, view, keyspace, (enum loss)loss))
             fprintf(screen->file, SENTENCES[loss], (int)keyspace->config.name.size,
                     (const char *)keyspace->config.name.data,
                     100.0 * now->partitions / view->partition_count);
