@@ -1,6 +1,7 @@
 #include "engine/base/mark.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 #include "engine/node/core/narration.h"
+#include "engine/node/core/residency.h"
 
 /* Bytes of repairs under way to one member for which no read waits. One is sent whatever its
  * size. */
@@ -36,6 +37,29 @@ static bool take_merged(struct request *request, struct round_slot *slot, struct
     return true;
 }
 
+/* One side of a merge. */
+struct answer {
+    const struct object *object;
+    struct bytes encoded;
+    struct timestamp known;
+    uint32_t member; /* that knows so much */
+};
+
+/* A coordinator that may not store the key offers the value to the replica that overrules it. That
+ * draws the same conclusion, and sets it aside before the repair comes. */
+static void set_aside_somewhere(struct node *node, const struct request *request,
+                                const struct answer *own, const struct answer *other) {
+    const struct quorum *quorum = &request->round.quorum;
+    struct peer_message message = {
+        .kind = PEER_WRITE, .key = buffer_bytes(&request->key), .payload = own->encoded};
+    if (quorum->self_is_owner || residency_allows(node, quorum->keyspace, node->self))
+        set_aside_if_overruled(node, message.key, own->object, other->object, other->known);
+    else if (expiry_would_drop_live(node, own->object, other->object, other->known) &&
+             is_member(node, other->member) && !is_self(node, other->member) &&
+             peer_is_usable(node, other->member))
+        (void)peer_send(node, other->member, &message);
+}
+
 static enum read_merged merge_differing(struct node *node, struct request *request,
                                         struct round_slot *slot, struct bytes payload,
                                         struct timestamp known) {
@@ -49,8 +73,10 @@ static enum read_merged merge_differing(struct node *node, struct request *reque
     if (!read->verifies && (expiry_would_drop_live(node, &received, &held, read->known) ||
                             expiry_would_drop_live(node, &held, &received, known)))
         return READ_IS_DISPUTED;
-    set_aside_if_overruled(node, buffer_bytes(&request->key), &received, &held, read->known);
-    set_aside_if_overruled(node, buffer_bytes(&request->key), &held, &received, known);
+    struct answer last = {&received, payload, known, slot->member};
+    struct answer earlier = {&held, buffer_bytes(&request->object), read->known, read->known_by};
+    set_aside_somewhere(node, request, &last, &earlier);
+    set_aside_somewhere(node, request, &earlier, &last);
     object_drop_superseded(&received, &held, read->known);
     object_drop_superseded(&held, &received, known);
     struct arena bodies = {0}; /* a merge that fails takes none of it */
@@ -73,6 +99,7 @@ enum read_merged read_merge(struct node *node, struct request *request, struct r
         return READ_IS_REFUSED;
     if (request->round.revision == 0) {
         request->read.known = known;
+        request->read.known_by = slot->member;
         return take_first(request, slot, payload) ? READ_IS_MERGED : READ_IS_REFUSED;
     }
     enum read_merged merged = READ_IS_MERGED;
@@ -80,8 +107,10 @@ enum read_merged read_merge(struct node *node, struct request *request, struct r
         slot->read.revision = request->round.revision;
     else
         merged = merge_differing(node, request, slot, payload, known);
-    if (merged == READ_IS_MERGED)
-        request->read.known = timestamp_later(request->read.known, known);
+    if (merged == READ_IS_MERGED && timestamp_is_later(known, request->read.known)) {
+        request->read.known = known;
+        request->read.known_by = slot->member;
+    }
     return merged;
 }
 

@@ -46,10 +46,37 @@ static bool weakens_cluster(const struct map_contents *map, const struct keyspac
     return weakens;
 }
 
+static bool spreads_further(const struct keyspace_config *saved,
+                            const struct keyspace_config *chosen) {
+    for (uint32_t i = 0; saved->centres.count > 0 && i < chosen->centres.count; i++) {
+        if (centres_n(&saved->centres, chosen->centres.list[i].name) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* If the cluster has the keyspace itself, its operator has chosen those data centres for it. */
+static bool stays_in_its_centres(const struct keyspace_config *saved,
+                                 const struct keyspace_config *own,
+                                 const struct keyspace_config *chosen) {
+    if (keyspace_compare(own, saved) == 0 || !spreads_further(saved, chosen))
+        return true;
+    struct buffer name = {0};
+    text_append_quoted(&name, saved->name, MAP_TEXT_MAX);
+    (void)transfer_say("the cluster would store keyspace %.*s in data centres that the backup does "
+                       "not name for it. With --weaken-keyspaces the backup's settings replace "
+                       "the cluster's",
+                       (int)name.size, (const char *)name.data);
+    buffer_deinit(&name);
+    return false;
+}
+
 static bool choose(const struct map_contents *map, const struct keyspace_config *saved,
                    bool may_weaken, struct keyspace_config *chosen) {
     const struct keyspace_config *own = keyspace_at(map, keyspace_scope(saved));
     *chosen = may_weaken ? keyspace_config_raised(saved, true) : keyspace_strengthened(saved, own);
+    if (!stays_in_its_centres(saved, own, chosen))
+        return false;
     if (weakens_cluster(map, chosen) && !may_weaken)
         return transfer_say("these settings cannot be combined. With --weaken-keyspaces those of "
                             "the backup replace the cluster's");

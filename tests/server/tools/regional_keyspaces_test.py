@@ -73,6 +73,8 @@ class RegionalKeyspaces(BackupTest):
         self.dunlin("export", f"{self.directory}/keys", "--address", old.address)
         old.kill()
         restored, imported = self.start(4, SHARED), self.start(4, REGIONAL)
+        self.assertIn("eastern in data centres that the backup does not name",
+                      self.restore(restored, code=1))
         self.restore(restored, "--weaken-keyspaces")
         self.expect_regional(restored)
         western = ask(restored.port, "CLUSTER", "KEYSPACES")[1]

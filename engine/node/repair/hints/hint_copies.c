@@ -2,6 +2,7 @@
 
 #include "engine/base/min_max.h"
 #include "engine/node/core/core.h"
+#include "engine/node/core/residency.h"
 
 static struct bytes host_of(const struct node *node, uint32_t member) {
     const struct member_config *config = &node->members[member];
@@ -36,9 +37,14 @@ static bool loses_a_copy(const struct node *node, const struct placement *place,
                       has_replica_on(node, place, place->will, &node->self, 1));
 }
 
-bool hint_copies_suffice(const struct node *node, struct bytes key, const uint32_t *holders,
-                         uint32_t count) {
+bool hint_copies_suffice(const struct node *node, struct bytes key, const uint32_t *receivers,
+                         uint32_t receiver_count) {
     struct placement place = placement_of(node, key);
+    uint32_t holders[RING_MEMBERS_MAX], count = 0;
+    for (uint32_t i = 0; i < receiver_count && count < RING_MEMBERS_MAX; i++) {
+        if (residency_allows(node, place.keyspace, receivers[i]))
+            holders[count++] = receivers[i];
+    }
     bool stays = member_parting(node, node->self) == MEMBER_STAYS;
     uint32_t hosts = stays && !is_on_host_of(node, node->self, holders, count);
     for (uint32_t i = 0; i < count; i++)

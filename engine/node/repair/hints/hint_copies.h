@@ -6,7 +6,7 @@
  *
  *     copies = hosts that have the hint, and one more if none of them has a replica of the key
  *
- *     if (!hint_copies_suffice(node, key, holders, count)) ...     // one more member must get it
+ *     if (!hint_copies_suffice(node, key, receivers, count)) ...     // one more member must get it
  */
 #ifndef DUNLIN_NODE_HINT_COPIES_H
 #define DUNLIN_NODE_HINT_COPIES_H
@@ -15,7 +15,8 @@
 
 struct node;
 
-bool hint_copies_suffice(const struct node *node, struct bytes key, const uint32_t *holders,
-                         uint32_t count);
+/* Of the receivers, only those have the hint that may store its key (core/residency.h). */
+bool hint_copies_suffice(const struct node *node, struct bytes key, const uint32_t *receivers,
+                         uint32_t receiver_count);
 
 #endif

@@ -3,6 +3,7 @@
 #include "engine/base/mark.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
+#include "engine/node/core/residency.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/repair/hints/hint_copies.h"
 #include "engine/node/repair/repair.h"
@@ -114,7 +115,9 @@ static bool has_enough_copies(const struct node *node, const struct hint_transfe
 
 static void take_hint(struct node *node, struct hint_transfer *transfer,
                       const struct store_entry *entry, struct bytes key) {
-    if (has_enough_copies(node, transfer, key)) {
+    bool has_enough = has_enough_copies(node, transfer, key);
+    if (has_enough || !residency_allows(node, keyspace_of(node, key), transfer->receiver)) {
+        transfer->lacks_copies |= !has_enough;
         hint_pass_skip(&transfer->pass, entry->key);
         return;
     }

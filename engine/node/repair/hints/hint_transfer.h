@@ -9,7 +9,8 @@
  * The leaving node keeps its own copies, which hold tombstone GC back until it is removed. From
  * then on the receiver's do (horizon_least_promise()). After a refusal or a lost link, the pass
  * goes on with another receiver, at the first unanswered hint. If some hints need more copies
- * (hint_copies.h), further passes bring those to further members.
+ * (hint_copies.h), or may not go to the receiver's data centre, further passes bring those to
+ * further members.
  */
 #ifndef DUNLIN_NODE_HINT_TRANSFER_H
 #define DUNLIN_NODE_HINT_TRANSFER_H
@@ -27,7 +28,8 @@ struct hint_transfer {
     uint32_t receiver;
     bool is_leaving; /* the node, when the first pass began */
     uint32_t window; /* 1 until the receiver has accepted a hint */
-    /* The receivers of the earlier passes. Each has every hint that still lacks copies. */
+    /* The receivers of the earlier passes. Each has every hint that still lacks copies, unless
+     * its keyspace does not allow that. */
     LIST_OF(uint32_t) holders;
     bool lacks_copies;      /* some hint of this pass does */
     struct instant begun;   /* the first pass */
