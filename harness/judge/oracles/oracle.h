@@ -76,6 +76,18 @@ void oracle_check_placement(struct history *history, uint32_t key, const uint16_
                             uint32_t owner_count, const struct scenario_cluster *cluster,
                             struct instant now);
 
+struct stored_value {
+    uint32_t node;
+    struct bytes key; /* a full key */
+    const char *what; /* "a hint" */
+    /* By the node's map. Both name data centres. */
+    const struct keyspace_config *before, *after;
+};
+/* The node's data centre must be among these, or the key's keyspace must have allowed it earlier in
+ * the run: the node may be handing the key over. */
+void oracle_check_residency(struct history *history, const struct stored_value *stored,
+                            struct instant now);
+
 /* Before the check of a map that was forced, or follows a loss on all disks. `known` is the newest
  * version that the remaining members had: later ones are lost, and bind nobody
  * (docs/internals/map.md). */

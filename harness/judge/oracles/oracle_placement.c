@@ -184,3 +184,27 @@ void oracle_check_placement(struct history *history, uint32_t key, const uint16_
     }
     buffer_deinit(&name);
 }
+
+static bool allows(const struct keyspace_config *keyspace, struct bytes datacentre) {
+    return keyspace->centres.count == 0 || centres_n(&keyspace->centres, datacentre) > 0;
+}
+
+void oracle_check_residency(struct history *history, const struct stored_value *stored,
+                            struct instant now) {
+    const struct scenario_node *node = &history->scenario->cluster.nodes[stored->node];
+    struct bytes datacentre = bytes_of_text(node->datacentre);
+    bool is_allowed = allows(stored->before, datacentre) || allows(stored->after, datacentre);
+    for (uint32_t i = 0; !is_allowed && i < history->given.count; i++)
+        is_allowed =
+            allows(scenario_keyspace_of(history->given.items[i].cluster, stored->key), datacentre);
+    if (is_allowed)
+        return;
+    struct bytes name = full_key_split(stored->key).name;
+    history_fail(history,
+                 VIOLATION(ORACLE_PLACEMENT, now, .node = named(stored->node),
+                           .rule = "a value is stored outside its keyspace's data centres"),
+                 "%s stores %s, of key %.*s, although keyspace %.*s has no replica in its data "
+                 "centre",
+                 node->name, stored->what, (int)name.size, (const char *)name.data,
+                 (int)stored->after->name.size, (const char *)stored->after->name.data);
+}

@@ -28,6 +28,7 @@
     X(run_begin_uptime,    no_step,               no_call,            no_call)                     \
     X(run_begin_founding,  run_check_founding,    no_call,            no_call)                     \
     X(no_call,             run_check_auto_commit, no_call,            no_call)                     \
+    X(no_call,             run_check_residency,   no_call,            no_call)                     \
     /* This row empties run->mark_log, so later rows see no marks. */                              \
     X(no_call,             run_take_marks,        no_call,            no_call)                     \
     X(no_call,             run_note_departures,   no_call,            no_call)                     \
