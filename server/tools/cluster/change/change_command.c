@@ -173,8 +173,6 @@ static struct operands read_options(struct change_options *options, const struct
                               "All other nodes must answer. What only the lost ones had is lost")),
         option_of("give-up", option_flag("--accept-loss", &options->accepts_loss,
                                          "with --force: goes on although writes may be lost")),
-        option_of("give-up", option_text("--datacentre NAME", &request->datacentre,
-                                         "with --force: gives up all nodes of this data centre")),
         option_of("give-up",
                   option_text("--move-to NAME", &options->heir,
                               "with --force: the data centre for keyspaces that have no other one "
@@ -195,8 +193,11 @@ static struct operands read_options(struct change_options *options, const struct
         option_of("add replace place",
                   option_text("--host NAME", &request->host, "the node's machine")),
         option_of("add replace place", option_text("--rack NAME", &request->rack, "its rack")),
-        option_of("add replace place",
-                  option_text("--datacentre NAME", &request->datacentre, "its data centre")),
+        option_of("add replace place give-up",
+                  option_text("--datacentre NAME", &request->datacentre,
+                              command->kind == MAP_GIVE_UP
+                                  ? "with --force: gives up all nodes of this data centre"
+                                  : "its data centre")),
         ACCESS_OPTIONS(&options->common.access, "; may be given several times"),
         option_flag("--json", &options->common.json,
                     "the plan as one JSON object on standard output"),
