@@ -40,7 +40,7 @@ static bool loses_a_copy(const struct node *node, const struct placement *place,
 bool hint_copies_suffice(const struct node *node, struct bytes key, const uint32_t *receivers,
                          uint32_t receiver_count) {
     struct placement place = placement_of(node, key);
-    uint32_t holders[RING_MEMBERS_MAX], count = 0;
+    uint32_t holders[RING_MEMBERS_MAX] = {0}, count = 0;
     for (uint32_t i = 0; i < receiver_count && count < RING_MEMBERS_MAX; i++) {
         if (residency_allows(node, place.keyspace, receivers[i]))
             holders[count++] = receivers[i];
