@@ -8,6 +8,7 @@ enum { PARTS = 1024 };
  * small base have the same threshold, because the greatest one in a queue would take all of it. */
 static void set_base(struct lane *lane, uint64_t base) {
     uint64_t eighth = lane->timeout / 8, target = lane->kind >= LANE_FORWARD ? 2 * eighth : eighth;
+    target -= lane->is_hurried ? target / 3 : 0;
     uint64_t most = max_u64(4 * eighth, min_u64(2 * base + eighth / 2, 5 * eighth));
     lane->base = base;
     lane->threshold = min_u64(max_u64(target, 2 * base + target / 2), most);
@@ -38,12 +39,14 @@ static void grow(struct lane *lane, uint64_t cost, uint64_t took, struct instant
  * queue of many other lanes, so the base rises only so far. */
 static void raise_base(struct lane *lane, uint64_t took) {
     uint64_t most = min_u64(took, lane->timeout / (lane->limit <= LANE_FLOOR + LANE_UNIT ? 4 : 8));
-    if (lane->limit < LANE_FIRST / 2 && took < lane->timeout && lane->base < most)
+    if (lane->limit < LANE_FIRST / 2 && took < lane->timeout && lane->base < most &&
+        !lane->is_hurried)
         set_base(lane, lane->base + (most - lane->base) / 8);
 }
 
-static void learn(struct lane *lane, const struct ticket *ticket, uint64_t took,
+static void learn(const struct credit *credit, const struct ticket *ticket, uint64_t took,
                   struct instant now) {
+    struct lane *lane = ticket->lane;
     uint64_t load = max_u64(ticket->load, lane->held), cost = ticket->cost;
     if (took > min_u64(2 * lane->base + lane->timeout / 32, lane->threshold))
         lane->busy_until =
@@ -52,6 +55,8 @@ static void learn(struct lane *lane, const struct ticket *ticket, uint64_t took,
         lane->limit = min_u64(lane->limit, max_u64(2 * load, LANE_FIRST));
     if ((is_starting(lane) ? 4 : 2) * load < lane->limit)
         return; /* the limit has played no part */
+    lane->is_hurried = instant_before(now, credit->hurried_until[lane->keyspace]);
+    set_base(lane, lane->is_hurried ? lane->least : lane->base);
     lane->limit += min_u64(cost, lane->limit) * LANE_UNIT / lane->limit;
     uint64_t needed = took >= lane->timeout ? 2 * took : took; /* it might have taken far longer */
     if (took <= lane->threshold)
@@ -98,11 +103,12 @@ struct lane *credit_open(struct credit *credit, uint32_t keyspace, uint32_t memb
         uint64_t base = path->trip.nanoseconds + further * path->longest_trip.nanoseconds + sync;
         lanes[kind] = (struct lane){.limit = path->is_far ? 8 * first : first,
                                     .timeout = credit->timeout.nanoseconds,
+                                    .least = max_u64(base, credit->timeout.nanoseconds / 32),
                                     .member = member,
                                     .keyspace = (uint8_t)keyspace,
                                     .kind = kind,
                                     .syncs_slowly = sync > credit->timeout.nanoseconds / 32};
-        set_base(&lanes[kind], max_u64(base, credit->timeout.nanoseconds / 32));
+        set_base(&lanes[kind], lanes[kind].least);
     }
     return credit->members[keyspace].items[member] = lanes;
 }
@@ -132,10 +138,12 @@ static void settle(struct credit *credit, const struct ticket *ticket, bool is_a
     if (ticket->number != 0) {
         uint64_t took = duration_between(ticket->asked_at, now).nanoseconds;
         lane->moved_at = is_answered ? now : lane->moved_at;
-        if (is_answered && took != 0 && took < lane->base)
+        if (is_answered && took != 0 && took < lane->base) {
+            lane->least = min_u64(lane->least, took);
             set_base(lane, took);
+        }
         if (took > (is_answered ? 0 : max_u64(lane->threshold, lane->timeout / 2)))
-            learn(lane, ticket, took, now);
+            learn(credit, ticket, took, now);
         lane->asked -= ticket->cost;
     }
     set_held(credit, lane, lane->held - ticket->cost);

@@ -28,13 +28,14 @@ enum { LANE_UNIT = 4096, LANE_FLOOR = 2 * LANE_UNIT, LANE_FIRST = 16 * LANE_UNIT
 
 struct lane {
     uint64_t limit, held, asked;       /* `asked` is the part of `held` that awaits an answer */
-    uint64_t timeout, base, threshold; /* nanoseconds; `base` is the least time of an answer */
+    uint64_t timeout, threshold;       /* nanoseconds, as are the next */
+    uint64_t least, base; /* the time of an answer: the least ever, and that without a queue */
     struct instant moved_at;           /* the last answer, or the first question after none */
     struct instant busy_until;         /* an answer has lately stood in a queue */
     struct instant doubles_until;      /* the limit is still being found */
     uint32_t member;
     uint8_t keyspace, kind;
-    bool is_full, syncs_slowly;
+    bool is_full, syncs_slowly, is_hurried;
     /* The line of those who wait for it: admission_queue.c. */
     struct admission_place *first, *last;
     struct instant next_look; /* The first may be able to do without the lane by then. */
@@ -51,6 +52,8 @@ struct lane_path {
 struct credit {
     struct duration timeout;
     LIST_OF(struct lane *) members[NODE_KEYSPACES_MAX]; /* LANE_KINDS lanes each, or null */
+    /* Clients give up early, so queues are kept shorter. */
+    struct instant hurried_until[NODE_KEYSPACES_MAX];
     uint32_t full;                                      /* lanes */
 };
 
