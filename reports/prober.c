@@ -1,5 +1,6 @@
 #include "reports/prober.h"
 
+#include "harness/clients/node_choice.h"
 #include "harness/clients/simulated_client.h"
 #include "harness/clients/simulated_connection.h"
 #include "server/text/quoting.h"
@@ -129,22 +130,11 @@ static const struct scenario_node *node_at(const struct place *place, uint32_t n
     return &run_scenario(place->prober->run)->cluster.nodes[place->client->nodes[node]];
 }
 
-/* Members come first, then nodes that have not been silent lately, then the near ones. */
 static uint32_t choose_node(struct place *place, struct node_set tried) {
-    const char *home = place->client->datacentre;
-    uint32_t chosen = 0, alike = 0;
-    int best = -1;
-    for (uint32_t i = 0; i < place->client->node_count; i++) {
-        int rank = 4 * client_knows_node(place->client, i) +
-                   2 * (place->avoided_until[i] <= now_of(place->prober)) +
-                   (home != NULL && strcmp(node_at(place, i)->datacentre, home) == 0);
-        if (node_set_has(tried, i) || rank < best)
-            continue;
-        alike = rank > best ? 1 : alike + 1;
-        best = rank;
-        chosen = prng_below(&place->prober->prng, alike) == 0 ? i : chosen;
-    }
-    return chosen;
+    struct node_wish wish = {.tried = tried, .prng = &place->prober->prng};
+    for (uint32_t i = 0; i < place->client->node_count; i++)
+        node_set_put(&wish.silent, i, place->avoided_until[i] > now_of(place->prober));
+    return node_choice(place->client, &wish);
 }
 
 static struct line *free_line(struct place *place, uint32_t node) {

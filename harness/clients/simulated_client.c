@@ -2,6 +2,7 @@
 
 #include "engine/base/text.h"
 #include "harness/clients/discovery.h"
+#include "harness/clients/node_choice.h"
 #include "harness/clients/reply_reader.h"
 #include "harness/judge/oracles/applications.h"
 #include "harness/judge/truth/uptime.h"
@@ -106,10 +107,8 @@ static void log_attempt(struct client *client) {
 }
 
 static void attempt(struct client *client, struct instant now, struct effects *effects) {
-    if (client_draws(client)) {
-        client_keep_to_members(client);
+    if (client_draws(client))
         discovery_choose(client->setup->discovery, client->key, &client->node);
-    }
     struct client_link *link = &client->links[client->node];
     client->setup->is_idle = false;
     log_attempt(client);
@@ -292,7 +291,7 @@ static void on_bytes(struct client *client, struct client_link *link, const stru
 }
 
 static void begin(struct client *client, struct instant now) {
-    client->node = client->setup->client % client->setup->node_count;
+    client->node = node_choice(client->setup, &(struct node_wish){.turn = client->setup->client});
     /* A monotonic clock begins anywhere; clients start with the world, so this is virtual time
      * zero. */
     client->zero = now;

@@ -65,15 +65,6 @@ static inline bool client_has_pool(const struct client_setup *setup) {
     return setup->group->pool_size != 0 && setup->wait_count == 0;
 }
 
-/* Nobody gives an application the address of a node that has yet to join. `node` is an index into
- * the setup's nodes. */
-static inline bool client_knows_node(const struct client_setup *setup, uint32_t node) {
-    const struct history *history = setup->history;
-    return history->truth.is_real ||
-           setup->nodes[node] < history->scenario->cluster.founder_count ||
-           node_set_has(history->nodes_opened, setup->nodes[node]);
-}
-
 struct program client_program(struct client_setup *setup);
 /* Lets the operations begin that have waited for this hit. */
 void client_hear_mark(struct client_setup *setup, uint32_t mark, uint32_t node);

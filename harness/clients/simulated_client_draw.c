@@ -1,6 +1,46 @@
 #include "harness/clients/simulated_client_internal.h"
 
+#include "harness/clients/node_choice.h"
+
 enum { EXPIRE_MILLISECONDS = 1000 };
+
+/* --- nodes ------------------------------------------------------------------------------------ */
+
+static struct node_set silent_nodes(const struct client *client) {
+    enum { AVOIDED_TIMEOUTS = 5 };
+    struct node_set silent = {0};
+    for (uint32_t i = 0; i < client->setup->node_count; i++) {
+        uint64_t failed_at = client->first->links[i].failed_at;
+        if (failed_at != 0 && client_now(client).nanoseconds - failed_at <
+                                  AVOIDED_TIMEOUTS * client->group->timeout.nanoseconds)
+            node_set_add(&silent, i);
+    }
+    return silent;
+}
+
+/* A client with a data centre avoids silent nodes from its first attempt on. Otherwise each request
+ * would return to a region that is down. */
+static struct node_wish wish_of_first_attempt(const struct client *client) {
+    struct node_wish wish = {.turn = client->setup->client};
+    if (client->setup->datacentre != NULL)
+        wish.silent = silent_nodes(client);
+    return wish;
+}
+
+void client_change_node(struct client *client) {
+    uint32_t failed = client->node;
+    /* A node that answers with an error is there, and no reason to leave its data centre. */
+    if (!client->request.was_refused)
+        client->first->links[failed].failed_at = client_now(client).nanoseconds;
+    node_set_add(&client->tried, failed);
+    if (node_set_count(client->tried) == client->setup->node_count)
+        client->tried = node_set_of(failed);
+    struct node_wish wish = {
+        .tried = client->tried, .silent = silent_nodes(client), .prng = &client->prng};
+    client->node = node_choice(client->setup, &wish);
+    if (client->first->home == failed)
+        client->first->home = client->node;
+}
 
 /* --- operations that the scenario writes out -------------------------------------------------- */
 
@@ -23,7 +63,8 @@ static void take_operation(struct client *client) {
     client->key = client->history->group_key_first[setup->group_index] + next->key;
     client->value_size = next->value_size;
     client->retries_left = client->group->retries;
-    client->node = setup->client % setup->node_count;
+    struct node_wish wish = wish_of_first_attempt(client);
+    client->node = node_choice(setup, &wish);
     uint32_t node = next->node;
     if (node == SCENARIO_MARKED_NODE)
         node = setup->waits[client->wait].node;
@@ -147,47 +188,6 @@ static enum client_action reading(enum client_action write) {
     return action_is(write, ACTION_BLIND | ACTION_ADDS | ACTION_DATES) ? ACTION_GET : ACTION_READ;
 }
 
-static bool is_near(const struct client *client, uint32_t node) {
-    const struct client_setup *setup = client->setup;
-    const struct scenario_node *nodes = client->history->scenario->cluster.nodes;
-    return setup->datacentre != NULL &&
-           strcmp(nodes[setup->nodes[node]].datacentre, setup->datacentre) == 0;
-}
-
-static bool has_failed_lately(const struct client *client, uint32_t node) {
-    enum { AVOIDED_TIMEOUTS = 5 };
-    uint64_t failed_at = client->first->links[node].failed_at;
-    return failed_at != 0 && client_now(client).nanoseconds - failed_at <
-                                 AVOIDED_TIMEOUTS * client->group->timeout.nanoseconds;
-}
-
-/* A client with a data centre keeps to the nodes there that have not failed it lately. False when
- * there is none. `any`: it draws again even if its node is one of them. */
-static bool choose_near_node(struct client *client, bool any) {
-    const struct client_setup *setup = client->setup;
-    uint32_t near[SCENARIO_NODES_MAX], count = 0;
-    for (uint32_t i = 0; setup->datacentre != NULL && i < setup->node_count; i++) {
-        if (!is_near(client, i) || has_failed_lately(client, i) || !client_knows_node(setup, i))
-            continue;
-        if (i == client->node && !any)
-            return true;
-        near[count++] = i;
-    }
-    if (count > 0)
-        client->node = near[prng_below(&client->prng, count)];
-    return count > 0;
-}
-
-void client_keep_to_members(struct client *client) {
-    const struct client_setup *setup = client->setup;
-    if (client_knows_node(setup, client->node))
-        return;
-    for (uint32_t i = 0, known = 0; i < setup->node_count; i++) {
-        if (client_knows_node(setup, i) && prng_below(&client->prng, ++known) == 0)
-            client->node = i;
-    }
-}
-
 bool client_draws(const struct client *client) {
     if (client->group->preloads)
         return true;
@@ -209,9 +209,10 @@ void client_draw_operation(struct client *client) {
     client->reads_after = false;
     /* A second DEL might take the lock from its next holder. */
     client->retries_left = unlocks ? 0 : client->group->retries;
-    bool any = client->group->choice == CHOICE_ANY;
-    if (!choose_near_node(client, any) && any)
-        client->node = prng_below(&client->prng, client->setup->node_count);
+    struct node_wish wish = wish_of_first_attempt(client);
+    wish.preferred = client->group->choice == CHOICE_ANY ? NULL : &client->node;
+    wish.prng = &client->prng;
+    client->node = node_choice(client->setup, &wish);
 }
 
 static struct instant later_by(struct instant now, const struct distribution *distribution,
@@ -243,35 +244,6 @@ struct instant client_draw_due(struct client *client, struct instant now) {
     return group->after_changes.nanoseconds == 0
                ? due
                : instant_earlier(due, due_after_change(client, now));
-}
-
-/* Among the nodes that this request has not tried, one that has not failed lately comes first, and
- * then a near one. */
-static void choose_untried_node(struct client *client) {
-    uint32_t count = client->setup->node_count, from = prng_below(&client->prng, count);
-    int best = -1;
-    node_set_add(&client->tried, client->node);
-    if (node_set_count(client->tried) == count)
-        client->tried = node_set_of(client->node);
-    for (uint32_t i = 0; i < count; i++) {
-        uint32_t node = (from + i) % count;
-        int rank = 4 * client_knows_node(client->setup, node) +
-                   2 * !has_failed_lately(client, node) + is_near(client, node);
-        if (rank > best && !node_set_has(client->tried, node)) {
-            best = rank;
-            client->node = node;
-        }
-    }
-}
-
-void client_change_node(struct client *client) {
-    uint32_t failed = client->node;
-    /* A node that answers with an error is there, and no reason to leave its data centre. */
-    if (!client->request.was_refused)
-        client->first->links[failed].failed_at = client_now(client).nanoseconds;
-    choose_untried_node(client);
-    if (client->first->home == failed)
-        client->first->home = client->node;
 }
 
 uint64_t client_draw_ttl(struct client *client, enum client_action action) {

@@ -118,8 +118,6 @@ void client_draw_operation(struct client *client);
 /* When the next operation begins, seen from `now`. A pool has its own arrivals. */
 struct instant client_draw_due(struct client *client, struct instant now);
 void client_change_node(struct client *client);
-/* Leaves a node that has yet to join, if the client has another. */
-void client_keep_to_members(struct client *client);
 uint32_t client_draw_value_size(struct client *client);
 /* Milliseconds; 0: the action sets no deadline. */
 uint64_t client_draw_ttl(struct client *client, enum client_action action);

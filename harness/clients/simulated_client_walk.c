@@ -2,6 +2,7 @@
  * as a DEL of every key of its database. */
 #include "harness/clients/simulated_client_internal.h"
 
+#include "harness/clients/node_choice.h"
 #include "harness/clients/reply_reader.h"
 #include "harness/judge/record/key_promises.h"
 
@@ -106,7 +107,8 @@ static bool take_keys(struct client *client, struct bytes bytes, struct bytes *c
 
 /* The next page comes through the next node, if the client is connected to it. */
 static void go_on(struct client *client, struct bytes cursor, struct effects *effects) {
-    uint32_t next = (client->node + 1) % client->setup->node_count;
+    uint32_t following = (client->node + 1) % client->setup->node_count;
+    uint32_t next = node_choice(client->setup, &(struct node_wish){.preferred = &following});
     if (client->links[next].state == CLIENT_LINK_OPEN)
         client->node = next;
     struct instant now =

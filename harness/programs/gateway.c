@@ -6,6 +6,7 @@
 #include "engine/base/text.h"
 #include "engine/node/client/commands/command_table.h"
 #include "harness/base/machine.h"
+#include "harness/clients/node_choice.h"
 #include "harness/programs/reply_text.h"
 
 #include <sched.h>
@@ -42,13 +43,10 @@ void gateway_lose_reply(struct program_connection *connection, uint64_t breaks_a
 /* As a load balancer with health checks does. */
 static uint32_t choose_node(struct program_client *client) {
     const struct client_setup *setup = client->setup;
-    uint32_t first = prng_below(&client->prng, setup->node_count);
-    for (uint32_t i = 0; i < setup->node_count; i++) {
-        uint32_t node = setup->nodes[(first + i) % setup->node_count];
-        if (world_host_is_up(setup->world, node))
-            return node;
-    }
-    return setup->nodes[first];
+    struct node_wish wish = {.prng = &client->prng};
+    for (uint32_t i = 0; i < setup->node_count; i++)
+        node_set_put(&wish.silent, i, !world_host_is_up(setup->world, setup->nodes[i]));
+    return setup->nodes[node_choice(setup, &wish)];
 }
 
 void gateway_take(struct program_client *client, const struct recorded_entry *entry) {

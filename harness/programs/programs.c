@@ -3,6 +3,7 @@
 #include "engine/base/text.h"
 #include "harness/base/machine.h"
 #include "harness/base/output.h"
+#include "harness/clients/node_choice.h"
 #include "harness/judge/record/request_log.h"
 #include "harness/programs/preload/time_protocol.h"
 #include "harness/programs/program_notes.h"
@@ -204,15 +205,13 @@ static void end_process(struct program_client *client) {
 
 /* --- turns ------------------------------------------------------------------------------------ */
 
-/* The processes of a group take the founders among its nodes in turn. */
+/* The processes of a group take its nodes in turn. The number after the last node's is that of the
+ * load balancer. */
 static uint32_t home_of(const struct client_setup *setup) {
-    const struct scenario_cluster *cluster = &setup->history->scenario->cluster;
-    uint32_t count = setup->node_count;
+    struct node_wish wish = {.turn = setup->client - setup->first_of_group->client};
     if (setup->group->choice == CHOICE_ANY)
-        return cluster->node_count;
-    while (count > 1 && setup->nodes[count - 1] >= cluster->founder_count)
-        count--;
-    return setup->nodes[(setup->client - setup->first_of_group->client) % count];
+        return setup->history->scenario->cluster.node_count;
+    return setup->nodes[node_choice(setup, &wish)];
 }
 
 static void tell_start(struct program_client *client) {

@@ -98,6 +98,12 @@ class World(unittest.TestCase):
                             "--set=cluster.keyspace.r=2")
             self.assertAlmostEqual(found["answered_permille"], 500, delta=80)
 
+    def test_listed_operations_stay_in_their_clients_data_centre(self) -> None:
+        found = figures(REGIONS + "duration: 3s\nclients: [{datacentre: eu, count: 1}]\n"
+                        "operations: [{at: 2s, client: c1, get: k0}]")
+        self.assertEqual(found["reads"], 1)
+        self.assertLess(found["read_microseconds_max"], 2000)
+
     def test_figures_cover_the_time_of_the_load(self) -> None:
         found = figures("duration: 10s\n"
                         "cluster: {nodes: 1, keyspace: {n: 1}, work_cost: {socket: 1ms}}\n"
