@@ -61,6 +61,10 @@ uint32_t world_host_beyond(const struct world *world, uint32_t host, struct link
     return network_host_beyond(&world->network, host, link);
 }
 
+bool world_host_has_power(const struct world *world, uint32_t host) {
+    return world->network.ports[host].powered;
+}
+
 struct duration world_disk_time(const struct world *world, uint32_t host) {
     return meter_worked(&world->hosts[host]->disk.under_way, world_now(world));
 }

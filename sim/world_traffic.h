@@ -12,6 +12,8 @@
 struct instant world_last_arrival(const struct world *world);
 /* When the operations that the host's disk has under way will have completed. */
 struct instant world_last_completion(const struct world *world, uint32_t host);
+/* Without it the host answers nothing, not even a connect. */
+bool world_host_has_power(const struct world *world, uint32_t host);
 /* The host at the other end of a link that this host's program knows; else WORLD_NO_HOST. */
 uint32_t world_host_beyond(const struct world *world, uint32_t host, struct link_id link);
 /* How often the host's disk has corrupted a file, or made a part of it unreadable. */

@@ -7,6 +7,7 @@
 #include "engine/cluster/peer_message.h"
 #include "harness/clients/simulated_connection.h"
 #include "harness/scenario/name_set.h"
+#include "sim/world_traffic.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -213,9 +214,16 @@ static void begin_anew(struct administrator *administrator, struct instant now,
     wait_until(administrator, now, AGAIN_MILLISECONDS);
 }
 
-static void connect_to_any(struct administrator *administrator, struct effects *effects) {
+/* An operator knows which machines are off, and does not wait for one to answer. */
+static void connect_to_any(struct administrator *administrator, struct instant now,
+                           struct effects *effects) {
     const struct scenario_cluster *cluster = &administrator->scenario->cluster;
     uint32_t node = prng_below(&administrator->prng, cluster->node_count);
+    if (!world_host_has_power(administrator->world, node)) {
+        wait_until(administrator, now, AGAIN_MILLISECONDS);
+        return;
+    }
+    wait_until(administrator, now, PATIENCE_SECONDS * 1000);
     administrator->state = READING_MAP;
     administrator->asked = node;
     connection_dial(&administrator->connection, &administrator->links_made,
@@ -460,8 +468,7 @@ static void on_time(struct administrator *administrator, struct instant now,
         begin_anew(administrator, now, effects);
         return;
     }
-    wait_until(administrator, now, PATIENCE_SECONDS * 1000);
-    connect_to_any(administrator, effects);
+    connect_to_any(administrator, now, effects);
 }
 
 static void administrator_step(void *instance, const struct event *event, struct effects *effects) {

@@ -123,13 +123,11 @@ static void schedule(struct network *network, struct instant at, enum happening_
     event_queue_push(&network->timeline->queue, at, kind, stream, stream->connection->generation);
 }
 
-/* Nothing of this stream gets through at present. A connect to a host without power is no matter of
- * waiting: it is refused on arrival. */
-static bool is_impeded(const struct network *network, const struct byte_stream *stream,
-                       enum segment_kind next) {
+/* Nothing of this stream gets through at present. A host without power refuses nothing, not even a
+ * connect. */
+static bool is_impeded(const struct network *network, const struct byte_stream *stream) {
     const struct link_end *other = &stream->connection->ends[1 - stream->side];
-    return stream->path->settings.blocked ||
-           (next != SEGMENT_CONNECT && !network->ports[other->host].powered);
+    return stream->path->settings.blocked || !network->ports[other->host].powered;
 }
 
 static bool must_wait(const struct network *network, const struct byte_stream *stream,
@@ -137,14 +135,13 @@ static bool must_wait(const struct network *network, const struct byte_stream *s
     const struct connection *connection = stream->connection;
     bool opening = stream->side == 0 && !connection->opened && connection->ends[0].attached;
     return ((opening || stream->path->settings.unread) && next == SEGMENT_BYTES) ||
-           is_impeded(network, stream, next);
+           is_impeded(network, stream);
 }
 
 /* Starts, or stops, the time for which the stream's bytes may go unacknowledged. */
 static void watch(struct network *network, struct byte_stream *stream, struct instant from) {
     const struct segment *first = stream->waiting.first;
-    bool stuck =
-        stream->unacknowledged || (first != NULL && is_impeded(network, stream, first->kind));
+    bool stuck = stream->unacknowledged || (first != NULL && is_impeded(network, stream));
     if (!stuck) {
         stream->stuck_since = INSTANT_NEVER;
         return;

@@ -2,12 +2,13 @@
  *
  *     connect    A: connect ->                 B: accepted; accept ->          A: opened
  *                   (what A sends meanwhile waits until it is open)
- *     refused    A: connect ->                 B is down; reset ->             A: closed
+ *     refused    A: connect ->                 no process on B; reset ->       A: closed
  *     close      A: bytes, close ->            B: bytes, then closed
  *     killed     A's system: reset ->          B: bytes that were under way, then closed
  *     no power   A: nothing                    B notices when what it sends stays
  *                                              unacknowledged for the connection timeout, or
- *                                              when A's restarted system answers with a reset
+ *                                              when A's restarted system answers with a reset.
+ *                                              A connect to A waits, as on a blocked link
  *     blocked    bytes wait; after the timeout each end that has waiting bytes gives up by itself.
  *                An end that sends nothing notices nothing: the connection is half open until then
  *

@@ -143,6 +143,25 @@ static void peers_of_a_host_without_power_notice_only_by_their_own_bytes(void **
     stage_close(&stage);
 }
 
+static void a_connect_to_a_host_without_power_waits_for_it_or_for_the_timeout(void **state) {
+    (void)state;
+    for (uint32_t returns = 0; returns < 2; returns++) {
+        struct stage stage;
+        stage_open(&stage, 1, 2, NULL);
+        world_crash_host(stage.world, 1, CRASH_POWER);
+        effects_connect(stage_asks(&stage, 0), (struct link_id){1}, bytes_of_text("n1:7001"));
+        stage_act(&stage, 0);
+        stage_run(&stage, 900 * MILLISECOND);
+        assert_int_equal(stage_count(&stage, 0, EVENT_LINK_CLOSED), 0);
+        if (returns == 1)
+            world_start_host(stage.world, 1);
+        stage_run(&stage, 200 * MILLISECOND);
+        assert_int_equal(stage_count(&stage, 0, EVENT_LINK_OPENED), returns);
+        assert_int_equal(stage_count(&stage, 0, EVENT_LINK_CLOSED), 1 - returns);
+        stage_close(&stage);
+    }
+}
+
 static void what_had_not_left_a_host_is_gone_with_its_power(void **state) {
     (void)state;
     struct stage stage;
@@ -282,6 +301,7 @@ int main(void) {
         cmocka_unit_test(a_connect_succeeds_when_the_partition_heals_in_time),
         cmocka_unit_test(peers_of_a_killed_process_hear_of_it_after_its_last_bytes),
         cmocka_unit_test(peers_of_a_host_without_power_notice_only_by_their_own_bytes),
+        cmocka_unit_test(a_connect_to_a_host_without_power_waits_for_it_or_for_the_timeout),
         cmocka_unit_test(what_had_not_left_a_host_is_gone_with_its_power),
         cmocka_unit_test(a_restarted_host_answers_old_connections_with_a_reset),
         cmocka_unit_test(a_kill_that_a_partition_hid_is_answered_with_a_reset_after_it_heals),

@@ -42,21 +42,18 @@ static void a_connect_to_a_host_that_is_down_or_unknown_fails(void **state) {
     (void)state;
     static const char *const ADDRESSES[] = {"n1:7001", "nobody:7001", "n1", ":", ""};
     for (size_t i = 0; i < sizeof ADDRESSES / sizeof ADDRESSES[0]; i++) {
-        for (enum crash_kind kind = CRASH_KILL; kind <= CRASH_POWER; kind++) {
-            struct stage stage;
-            stage_open(&stage, 1, 2, NULL);
-            world_crash_host(stage.world, 1, kind);
-            effects_connect(stage_asks(&stage, 0), (struct link_id){1},
-                            bytes_of_text(ADDRESSES[i]));
-            effects_send(stage_asks(&stage, 0), (struct link_id){1}, bytes_of_text("too early"));
-            stage_act(&stage, 0);
-            stage_run(&stage, 3 * MILLISECOND);
-            assert_int_equal(stage_last(&stage, 0, EVENT_LINK_CLOSED)->link, 1);
-            assert_int_equal(stage_last(&stage, 0, EVENT_LINK_CLOSED)->at_microseconds,
-                             i == 0 ? 2 * MILLISECOND : MILLISECOND);
-            assert_int_equal(stage_count(&stage, 0, EVENT_LINK_OPENED), 0);
-            stage_close(&stage);
-        }
+        struct stage stage;
+        stage_open(&stage, 1, 2, NULL);
+        world_crash_host(stage.world, 1, CRASH_KILL);
+        effects_connect(stage_asks(&stage, 0), (struct link_id){1}, bytes_of_text(ADDRESSES[i]));
+        effects_send(stage_asks(&stage, 0), (struct link_id){1}, bytes_of_text("too early"));
+        stage_act(&stage, 0);
+        stage_run(&stage, 3 * MILLISECOND);
+        assert_int_equal(stage_last(&stage, 0, EVENT_LINK_CLOSED)->link, 1);
+        assert_int_equal(stage_last(&stage, 0, EVENT_LINK_CLOSED)->at_microseconds,
+                         i == 0 ? 2 * MILLISECOND : MILLISECOND);
+        assert_int_equal(stage_count(&stage, 0, EVENT_LINK_OPENED), 0);
+        stage_close(&stage);
     }
 }
 
