@@ -13,10 +13,8 @@ void world_restart_meters(struct world *world) {
         meter_restart(&port->sending, now);
         meter_restart(&port->receiving, now);
         for (uint32_t to = 0; to < port->path_count; to++) {
-            if (port->paths[to] == NULL)
-                continue;
-            meter_restart(network_path_line(port->paths[to]), now);
-            port->paths[to]->bytes = 0;
+            if (port->paths[to] != NULL)
+                meter_restart(network_path_line(port->paths[to]), now);
         }
     }
 }

@@ -303,11 +303,12 @@ struct instant run_install_stored_keys(struct run *run);
 /* Tells the history and the ledger of the key's first value. `context` is the run. */
 void run_follow_stored_key(void *context, uint32_t key);
 void run_begin_resources(struct run *run);
-/* Since `load_began`. */
 /* Whenever time is to go on. Returns the time of the next call. */
 struct instant run_watch_load(struct run *run);
 /* When the workload is over, or the run has ended before that. */
 void run_measure_nodes(struct run *run);
+/* Once, before the last visit: what the checker reads is no traffic of the scenario. */
+void run_count_traffic(struct run *run);
 void run_check_objectives(struct run *run);
 void run_fill_service(const struct run *run, struct service_report *report);
 /* Of the group with this name; with null, of the whole run. */

@@ -18,7 +18,7 @@ struct network_path {
     struct meter own_line, *lines; /* the latter are shared, and the network's */
     struct meter *interfaces[2];   /* for all that the sender sends, and the receiver gets */
     uint32_t hosts[2];
-    uint64_t bytes; /* since the meters were restarted */
+    uint64_t bytes; /* all that it has carried */
     struct timeline *timeline;
     struct moment_stream latency_stream, cut_stream, coalesce_stream;
     struct moment_stream loss_stream, flip_stream, stall_stream;

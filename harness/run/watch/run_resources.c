@@ -89,6 +89,11 @@ static void count_crossing_bytes(struct run *run, uint32_t node) {
     }
 }
 
+void run_count_traffic(struct run *run) {
+    for (uint32_t i = 0; run->setup.real == NULL && i < run->scenario->cluster.node_count; i++)
+        count_crossing_bytes(run, i);
+}
+
 void run_measure_nodes(struct run *run) {
     if (run->load_phase == LOAD_MEASURED)
         return;
@@ -101,7 +106,6 @@ void run_measure_nodes(struct run *run) {
             run->nodes[i].busy_per_million[resource] = share;
             raise_figure(run, RESOURCE_FIGURES[resource].busy, share / PER_PERMILLE);
         }
-        count_crossing_bytes(run, i);
     }
 }
 

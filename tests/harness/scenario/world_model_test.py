@@ -104,6 +104,13 @@ class World(unittest.TestCase):
         self.assertEqual(found["reads"], 1)
         self.assertLess(found["read_microseconds_max"], 2000)
 
+    def test_totals_of_traffic_include_what_crosses_after_the_load(self) -> None:
+        found = figures(REGIONS + "duration: 4s\n"
+                        "clients: [{datacentre: us, rate: 50, gaps: even, start: 1s, stop: 3s, "
+                        "keys: 100000, value_size: 10KB, values: random, mix: {set: 1}}]\n"
+                        "faults: [{at: 1s, kind: partition, groups: [n3, rest]}]")
+        self.assertAlmostEqual(found["bytes_between_datacentres"], 1_100_000, delta=100_000)
+
     def test_figures_cover_the_time_of_the_load(self) -> None:
         found = figures("duration: 10s\n"
                         "cluster: {nodes: 1, keyspace: {n: 1}, work_cost: {socket: 1ms}}\n"
