@@ -87,6 +87,11 @@ void world_share_links(struct world *world, uint32_t host, uint32_t other) {
     world->network.ports[host].machine = other;
 }
 
+void world_share_interface(struct world *world, uint32_t host, uint32_t other) {
+    CHECK(host < world->host_count && other < world->host_count);
+    world->network.ports[host].interface = world->network.ports[other].interface;
+}
+
 void world_route(struct world *world, struct bytes address, uint32_t host) {
     id_map_remove(&world->routes, hash64(address));
     id_map_put(&world->routes, hash64(address),

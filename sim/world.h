@@ -187,6 +187,8 @@ void world_destroy(struct world *world);
 uint32_t world_add_host(struct world *world, const char *name, const struct program *program);
 /* `host` has the links of `other`, with all that happens to them. Before it first connects. */
 void world_share_links(struct world *world, uint32_t host, uint32_t other);
+/* Both are on one machine, and share its `host_bandwidth`. Before either has a link. */
+void world_share_interface(struct world *world, uint32_t host, uint32_t other);
 /* From now on this one address leads to `host`, or with WORLD_NO_HOST nowhere. */
 void world_route(struct world *world, struct bytes address, uint32_t host);
 uint32_t world_host_count(const struct world *world);

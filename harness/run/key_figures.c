@@ -38,15 +38,10 @@ static void add_ramp(struct key_figures *figures, const struct run_result *resul
 }
 
 /* Ties go by name, so that shards can be merged in any order. */
-static void add_node(struct key_figures *figures, const struct node_result *node) {
-    for (enum resource resource = 0; resource < RESOURCES; resource++) {
-        uint32_t busy = node->busy_per_million[resource];
-        uint32_t most = figures->busiest.busy_per_million[figures->busiest_resource];
-        if (busy > most || (busy == most && strcmp(node->name, figures->busiest.name) < 0)) {
-            figures->busiest = *node;
-            figures->busiest_resource = resource;
-        }
-    }
+static void add_busiest(struct busiest_resource *most, const struct busiest_resource *own) {
+    if (own->per_million > most->per_million ||
+        (own->per_million == most->per_million && strcmp(own->name, most->name) < 0))
+        *most = *own;
 }
 
 void key_figures_add(struct key_figures *figures, const struct run_result *result) {
@@ -69,8 +64,7 @@ void key_figures_add(struct key_figures *figures, const struct run_result *resul
     add_latency(&figures->write_p99, own[FIGURE_WRITE_MICROSECONDS_P99]);
     if (service->ramp.highest_tried > 0)
         add_ramp(figures, result);
-    for (uint32_t i = 0; i < service->node_count; i++)
-        add_node(figures, &service->nodes[i]);
+    add_busiest(&figures->busiest, &service->busiest);
 }
 
 /* --- words ------------------------------------------------------------------------------------ */
@@ -152,9 +146,8 @@ static void tell_lost(const struct key_figures *figures, struct buffer *to) {
 static void tell_busiest(const struct key_figures *figures, struct buffer *to) {
     if (figures->busiest.name[0] == 0)
         return;
-    append_format(to, "%s of %s, %.1f%% on average",
-                  RESOURCE_FIGURES[figures->busiest_resource].name, figures->busiest.name,
-                  figures->busiest.busy_per_million[figures->busiest_resource] / 1e4);
+    append_format(to, "%s, %.1f%% on average", figures->busiest.name,
+                  figures->busiest.per_million / 1e4);
     text_append(to, caveats_name_overload(figures->totals) ? "; " : "");
     caveats_append_overload(figures->totals, to);
 }
@@ -246,7 +239,7 @@ void key_figures_append_line(const struct key_figures *figures, const char *name
                              struct buffer *to) {
     const uint64_t *totals = figures->totals;
     uint64_t stale = totals[FIGURE_STALE_READS];
-    enum resource resource = figures->busiest_resource;
+    enum resource resource = figures->busiest.resource;
     append_format(
         to, "%-22s %6g %6.1f %6.1f %6" PRIu64 " %6" PRIu64 " %6" PRIu64 " %5" PRIu64, name,
         three_digits(figures->rate.low), fmax(figures->read_p50.high, figures->write_p50.high),
@@ -255,6 +248,6 @@ void key_figures_append_line(const struct key_figures *figures, const char *name
     if (figures->busiest.name[0] != 0)
         append_format(to, "  %s %.0f%%",
                       resource == RESOURCE_PROCESSOR ? "CPU" : RESOURCE_FIGURES[resource].name,
-                      figures->busiest.busy_per_million[resource] / 1e4);
+                      figures->busiest.per_million / 1e4);
     text_append(to, "\n");
 }

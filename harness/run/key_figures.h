@@ -32,8 +32,7 @@ struct key_figures {
     bool ramp_hides_misses; /* a ramp's top rate met the objectives, but the whole run did not */
     bool has_objectives;
     struct ramp_result first_saturated; /* of the run that saturated at the lowest rate */
-    struct node_result busiest;
-    enum resource busiest_resource;
+    struct busiest_resource busiest;
 };
 
 void key_figures_add(struct key_figures *figures, const struct run_result *result);

@@ -45,6 +45,7 @@ struct saturation {
     struct instant until;
     struct value_range latest, longest; /* spells, which a short pause does not end */
     struct duration lasted; /* in all, during the load */
+    uint32_t busiest_link;  /* of a network, once it is measured: world_busiest_link() */
 };
 
 struct node_host {
@@ -157,6 +158,7 @@ struct run {
     struct instant load_began, load_ended;
     uint64_t disk_reads_before, disk_reads;      /* before the load; during the load */
     struct saturation (*saturations)[RESOURCES]; /* by host: the nodes, and then the clients */
+    struct busiest_resource busiest, busiest_with_syncs; /* run_busiest() chooses */
     struct written_operations *log; /* null: nobody wants a log */
     uint16_t *owners;               /* [key][NODE_REPLICAS_MAX] */
     uint64_t expired_by; /* deadlines up to this wall time are waited for; 0: not yet */
@@ -307,6 +309,12 @@ void run_begin_resources(struct run *run);
 struct instant run_watch_load(struct run *run);
 /* When the workload is over, or the run has ended before that. */
 void run_measure_nodes(struct run *run);
+/* Per million. This and the next three are for a load that has ended. */
+uint32_t run_share_of_load(const struct run *run, struct duration busy);
+void run_measure_busiest(struct run *run);
+void run_name_resource(const struct run *run, uint32_t host, enum resource resource,
+                       char name[RESOURCE_NAME_SIZE]);
+struct busiest_resource run_busiest(const struct run *run);
 /* Once, before the last visit: what the checker reads is no traffic of the scenario. */
 void run_count_traffic(struct run *run);
 void run_check_objectives(struct run *run);

@@ -213,6 +213,12 @@ void service_report_add_json(const struct service_report *report, json_t *object
     json_set(object, "bounds", json_of_bounds(report));
     json_set(object, "load_seconds", json_of_decimal(report->load_seconds, 6));
     json_set(object, "reads_answered", json_of_count(report->reads_answered));
+    const struct busiest_resource *busiest = &report->busiest;
+    if (busiest->name[0] != 0)
+        json_set(object, "busiest",
+                 JSON_OBJECT_OF({"name", json_of_text(busiest->name)},
+                                {"resource", json_string(RESOURCE_FIGURES[busiest->resource].name)},
+                                {"percent", json_of_percent(busiest->per_million)}));
     const struct ramp_result *ramp = &report->ramp;
     if (ramp->highest_tried > 0)
         json_set(object, "ramp",

@@ -27,6 +27,13 @@ struct node_result {
     uint32_t saturated;                   /* a bit for each resource that was ever saturated */
 };
 
+/* What was nearest to limiting the load. */
+struct busiest_resource {
+    char name[RESOURCE_NAME_SIZE]; /* "disk of n1", "line from us to eu"; empty: not measured */
+    enum resource resource;
+    uint32_t per_million;
+};
+
 /* An entry of `expect.figures`. */
 struct bound_result {
     enum figure figure;
@@ -40,6 +47,7 @@ struct service_report {
     double load_seconds;     /* from the load's start to its stop, or to a later answer */
     uint64_t reads_answered; /* that could have been stale: also GETEX, and each key of an MGET */
     struct ramp_result ramp;
+    struct busiest_resource busiest;
     struct bound_result bounds[SCENARIO_LIMITS_MAX];
     struct objective_result objectives[SCENARIO_OBJECTIVES_MAX];
     struct group_result groups[SCENARIO_GROUPS_MAX];
@@ -53,7 +61,8 @@ void service_report_append_objectives(const struct service_report *report, const
                                       struct buffer *to);
 void service_report_append_tables(const struct service_report *report, const char *indent,
                                   struct buffer *to);
-/* Sets "objectives", "clients", "nodes", "bounds", "load_seconds", "reads_answered" and "ramp". */
+/* Sets "objectives", "clients", "nodes", "bounds", "load_seconds", "reads_answered", "busiest"
+ * and "ramp". */
 struct json_t;
 void service_report_add_json(const struct service_report *report, struct json_t *object);
 

@@ -100,15 +100,6 @@ static void doubt_bandwidths(const struct scenario *scenario, struct buffer *to)
     }
 }
 
-/* The simulated network has a host for each node, whatever `host` says. */
-static void doubt_shared_hosts(const struct scenario *scenario, struct buffer *to) {
-    const struct network_file *file = scenario->file->network;
-    if (file != NULL && file->host_bandwidth != NULL && scenario->world.link.host_bandwidth != 0 &&
-        scenario->cluster.machine_count < scenario->cluster.node_count)
-        append_format(to, "network.host_bandwidth: each node gets all of it, also where several "
-                          "are on one host: write one node's share\n");
-}
-
 /* --- keys ------------------------------------------------------------------------------------- */
 
 /* A keyspace's prefix may reach into the numbers of a group's keys. A program may use any key. */
@@ -162,7 +153,6 @@ void scenario_append_world_doubts(const struct scenario *scenario, struct buffer
         doubt_fault(scenario, i, to);
     doubt_distances(scenario, to);
     doubt_bandwidths(scenario, to);
-    doubt_shared_hosts(scenario, to);
     /* A file that lists its operations names each key on purpose. */
     uint32_t keyspaces = scenario->operation_count > 0 ? 0 : scenario->cluster.node.keyspace_count;
     for (uint32_t i = 1; i < keyspaces; i++)

@@ -120,6 +120,19 @@ static const cyaml_schema_field_t NODE_FIELDS[] = {
 static const cyaml_schema_value_t NODE = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct line_node, NODE_FIELDS)};
 
+struct line_busiest {
+    struct busiest_resource result;
+    double percent;
+};
+static const cyaml_strval_t RESOURCE_WORDS[RESOURCES] = {
+    {"processor", RESOURCE_PROCESSOR}, {"disk", RESOURCE_DISK}, {"network", RESOURCE_NETWORK}};
+static const cyaml_schema_field_t BUSIEST_FIELDS[] = {
+    CYAML_FIELD_STRING("name", CYAML_FLAG_DEFAULT, struct line_busiest, result.name, 0),
+    CYAML_FIELD_ENUM("resource", CYAML_FLAG_STRICT, struct line_busiest, result.resource,
+                     RESOURCE_WORDS, RESOURCES),
+    CYAML_FIELD_FLOAT("percent", CYAML_FLAG_DEFAULT, struct line_busiest, percent),
+    CYAML_FIELD_END};
+
 static const cyaml_schema_field_t RAMP_FIELDS[] = {
     CYAML_FIELD_FLOAT("highest_tried", CYAML_FLAG_DEFAULT, struct ramp_result, highest_tried),
     CYAML_FIELD_FLOAT("highest_met", CYAML_FLAG_DEFAULT, struct ramp_result, highest_met),
@@ -154,6 +167,7 @@ struct run_line {
     char *fault_without_effect, *without_effect, *not_judged, *program_notes, *repeated, *overrides;
     struct line_cause cause;
     struct ramp_result ramp;
+    struct line_busiest busiest;
     bool real, recorded, known;
     char *scenario, *result, *hash, *release, *commit;
     char *property, *rule, *because, *crash, *story, *file, *directory;
@@ -211,6 +225,7 @@ static const cyaml_schema_field_t LINE_FIELDS[] = {
     CYAML_FIELD_MAPPING("excuses", CYAML_FLAG_OPTIONAL, struct run_line, excuses, EXCUSE_FIELDS),
     CYAML_FIELD_FLOAT("load_seconds", CYAML_FLAG_OPTIONAL, struct run_line, load_seconds),
     CYAML_FIELD_UINT("reads_answered", CYAML_FLAG_OPTIONAL, struct run_line, reads_answered),
+    CYAML_FIELD_MAPPING("busiest", CYAML_FLAG_OPTIONAL, struct run_line, busiest, BUSIEST_FIELDS),
     CYAML_FIELD_MAPPING("ramp", CYAML_FLAG_OPTIONAL, struct run_line, ramp, RAMP_FIELDS),
     ENTRIES(objectives, OBJECTIVE, SCENARIO_OBJECTIVES_MAX),
     ENTRIES(bounds, BOUND, SCENARIO_LIMITS_MAX),
@@ -308,6 +323,8 @@ static uint32_t per_million_of(double percent) {
 static void fill_service(const struct run_line *line, struct service_report *to) {
     to->load_seconds = line->load_seconds;
     to->ramp = line->ramp;
+    to->busiest = line->busiest.result;
+    to->busiest.per_million = per_million_of(line->busiest.percent);
     to->reads_answered = line->reads_answered;
     for (; to->objective_count < line->objectives_count; to->objective_count++) {
         const struct line_objective *from = &line->objectives[to->objective_count];

@@ -20,7 +20,7 @@
 
 struct simulated_disk;
 
-/* Each can be the bottleneck. */
+/* METER_WRITES is the time with a write or sync under way. The others are capacities. */
 enum disk_meter { METER_READS, METER_WRITES, METER_IOPS, METER_BYTES, DISK_METERS };
 
 struct disk_operation {

@@ -35,6 +35,7 @@ void network_add_host(struct network *network) {
         CHECK(network->ports != NULL);
     }
     network->ports[network->port_count].machine = network->port_count;
+    network->ports[network->port_count].interface = network->port_count;
     network->ports[network->port_count++].powered = true;
 }
 
@@ -67,8 +68,11 @@ struct network_path *network_path_between(struct network *network, uint32_t from
         network_path_init(port->paths[to], &network->settings, network->timeline->seed, from, to);
         port->paths[to]->lines = network->lines;
         port->paths[to]->timeline = network->timeline;
-        port->paths[to]->interfaces[0] = &port->sending;
-        port->paths[to]->interfaces[1] = &network->ports[to].receiving;
+        uint32_t sender = port->interface, receiver = network->ports[to].interface;
+        if (sender != receiver) {
+            port->paths[to]->interfaces[0] = &network->ports[sender].sending;
+            port->paths[to]->interfaces[1] = &network->ports[receiver].receiving;
+        }
     }
     return port->paths[to];
 }

@@ -39,6 +39,7 @@ struct network_port {
     struct id_map links; /* link id -> link_end, while known */
     uint64_t accepted;   /* how many so far, for their numbers: none is used twice */
     uint32_t machine;    /* the host whose paths it uses; usually itself */
+    uint32_t interface;  /* the host whose `sending` and `receiving` it uses; usually itself */
     struct meter sending, receiving;
     bool powered;
     bool listening;

@@ -73,7 +73,8 @@ static uint64_t pass_interfaces(struct network_path *path, uint32_t size,
                                 struct departure *departure) {
     enum { BUFFERED_NANOSECONDS = 1000000 };
     struct instant now = path->timeline->now, through = now;
-    if (path->settings.host_bandwidth == 0 || instant_before(now, path->timeline->free_until))
+    if (path->settings.host_bandwidth == 0 || path->interfaces[0] == NULL ||
+        instant_before(now, path->timeline->free_until))
         return 0;
     struct duration takes = {(uint64_t)size * NANOSECONDS_IN_SECOND /
                              path->settings.host_bandwidth};

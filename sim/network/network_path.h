@@ -16,7 +16,8 @@ struct network_path {
     struct link_settings settings;
     struct instant free_at; /* when the last segment that was sent has left */
     struct meter own_line, *lines; /* the latter are shared, and the network's */
-    struct meter *interfaces[2];   /* for all that the sender sends, and the receiver gets */
+    /* For all that the sender sends, and the receiver gets. Null within one machine. */
+    struct meter *interfaces[2];
     uint32_t hosts[2];
     uint64_t bytes; /* all that it has carried */
     struct timeline *timeline;

@@ -15,10 +15,12 @@
 #include "harness/judge/record/request_log.h"
 
 /* Rates are requests a second, of all groups that have a rate. */
+enum { RESOURCE_NAME_SIZE = 5 * SCENARIO_NAME_MAX };
+
 struct ramp_result {
     double highest_tried;                  /* 0: the run had no ramp */
     double highest_met;                    /* 0: not even the lowest rate */
-    char saturated[3 * SCENARIO_NAME_MAX]; /* saturated longest: "disk of n1"; empty: nothing */
+    char saturated[RESOURCE_NAME_SIZE];    /* saturated longest: "disk of n1"; empty: nothing */
     double saturated_at;
 };
 

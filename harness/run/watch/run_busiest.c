@@ -12,7 +12,7 @@ static const char *datacentre_of(const struct run *run, uint32_t host) {
                                       : run->clients[host - cluster->node_count].datacentre;
 }
 
-/* Empty unless the host is a node with a `host` of its own naming. */
+/* Empty for a client, and for a node without `host`. */
 static const char *machine_of(const struct run *run, uint32_t host) {
     const struct scenario_cluster *cluster = &run->scenario->cluster;
     return host < cluster->node_count ? cluster->nodes[host].host : "";

@@ -65,9 +65,8 @@ void run_begin_resources(struct run *run) {
         world_watch_saturation(run->world, run, note_saturation);
 }
 
-static uint32_t busy_per_million(const struct run *run, uint32_t node, enum resource resource) {
-    uint64_t all = duration_between(run->load_began, world_now(run->world)).nanoseconds;
-    struct duration busy = world_busy_time(run->world, node, resource);
+uint32_t run_share_of_load(const struct run *run, struct duration busy) {
+    uint64_t all = duration_between(run->load_began, run->load_ended).nanoseconds;
     return busy.nanoseconds >= all ? MILLION * (all > 0)
                                    : (uint32_t)((double)busy.nanoseconds * MILLION / (double)all);
 }
@@ -100,9 +99,12 @@ void run_measure_nodes(struct run *run) {
     run->load_phase = LOAD_MEASURED;
     run->load_ended = world_now(run->world);
     run->disk_reads = world_disk_reads(run->world) - run->disk_reads_before;
-    for (uint32_t i = 0; run->setup.real == NULL && i < run->scenario->cluster.node_count; i++) {
+    if (run->setup.real != NULL)
+        return;
+    run_measure_busiest(run);
+    for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
         for (enum resource resource = 0; resource < RESOURCES; resource++) {
-            uint32_t share = busy_per_million(run, i, resource);
+            uint32_t share = run_share_of_load(run, world_busy_time(run->world, i, resource));
             run->nodes[i].busy_per_million[resource] = share;
             raise_figure(run, RESOURCE_FIGURES[resource].busy, share / PER_PERMILLE);
         }

@@ -73,13 +73,10 @@ static struct ramp_result measure_ramp(const struct run *run) {
     for (uint32_t host = 0; host < run->scenario->cluster.node_count + run->client_count; host++) {
         for (enum resource resource = 0; resource < RESOURCES; resource++) {
             const struct saturation *saturation = &run->saturations[host][resource];
-            char name[2 * SCENARIO_NAME_MAX];
             if (saturation->lasted.nanoseconds <= longest)
                 continue;
             longest = saturation->lasted.nanoseconds;
-            scenario_host_name(run->scenario, host, name);
-            (void)snprintf(result.saturated, sizeof result.saturated, "%s of %s",
-                           RESOURCE_FIGURES[resource].name, name);
+            run_name_resource(run, host, resource, result.saturated);
             result.saturated_at = rate_of_spell(run->scenario, saturation->longest);
         }
     }
@@ -102,6 +99,7 @@ void run_fill_service(const struct run *run, struct service_report *report) {
     report->load_seconds = measure_load_seconds(run);
     if (run->history->requests->ramp != NULL)
         report->ramp = measure_ramp(run);
+    report->busiest = run_busiest(run);
     report->objective_count = scenario->expect.objective_count;
     for (uint32_t i = 0; i < report->objective_count; i++)
         report->objectives[i] = result_of(run, i);

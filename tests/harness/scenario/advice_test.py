@@ -151,14 +151,6 @@ class Advice(unittest.TestCase):
                 found = re.search(r"sum of their rates (\w+ at \d+ s)", self.warnings_of(clients))
                 self.assertEqual(found and found[1], said)
 
-    def test_a_bandwidth_for_hosts_with_several_nodes_gets_a_warning(self):
-        shared = "cluster: {nodes: 4, node_settings: [{nodes: n1 n2, host: h}]}\n"
-        narrow = "network: {host_bandwidth: 1MB}\n"
-        for rest, warns in ((shared + narrow, True), (shared, False), (narrow, False),
-                            (shared + "network: {host_bandwidth: 0}", False)):
-            with self.subTest(rest=rest):
-                self.assertEqual("host_bandwidth" in self.warnings_of("{rate: 10}", rest), warns)
-
     def test_other_spellings_give_the_same_run(self):
         text = ("name: x\nduration: 1s\ncluster: {node_settings: [{nodes: n1, %s: a}]}\n"
                 "clients: [{rate: %s, mix: {get: 1, set: 1, %s: 1}}]\n"

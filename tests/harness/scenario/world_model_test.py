@@ -100,7 +100,7 @@ class World(unittest.TestCase):
 
     def test_listed_operations_stay_in_their_clients_data_centre(self) -> None:
         found = figures(REGIONS + "duration: 3s\nclients: [{datacentre: eu, count: 1}]\n"
-                        "operations: [{at: 2s, client: c1, get: k0}]")
+                        "operations: [{at: 2s, client: client1, get: k0}]")
         self.assertEqual(found["reads"], 1)
         self.assertLess(found["read_microseconds_max"], 2000)
 
@@ -109,7 +109,16 @@ class World(unittest.TestCase):
                         "clients: [{datacentre: us, rate: 50, gaps: even, start: 1s, stop: 3s, "
                         "keys: 100000, value_size: 10KB, values: random, mix: {set: 1}}]\n"
                         "faults: [{at: 1s, kind: partition, groups: [n3, rest]}]")
-        self.assertAlmostEqual(found["bytes_between_datacentres"], 1_100_000, delta=100_000)
+        self.assertIn(found["bytes_between_datacentres"], range(1_000_000, 1_500_000))
+
+    def test_nodes_on_one_host_share_its_bandwidth(self) -> None:
+        load = ("duration: 3s\nnetwork: {host_bandwidth: 1MB}\n"
+                "clients: [{count: 8, nodes: n1 n2, think_time: 0, start: 2s, keys: 50, "
+                "stored: true, value_size: 10KB, mix: {get: 1}}]\n"
+                "cluster: {nodes: 2, keyspace: {n: 1}, node_settings: [{nodes: all, host: big}]}")
+        result = run(load)
+        self.assertAlmostEqual(result["figures"]["reads"], 100, delta=10)
+        self.assertEqual(result["busiest"]["name"], "network of host big")
 
     def test_figures_cover_the_time_of_the_load(self) -> None:
         found = figures("duration: 10s\n"

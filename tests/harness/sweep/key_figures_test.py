@@ -71,6 +71,24 @@ faults: [{at: 1s, for: 2s, kind: partition, groups: [n3, rest]}]
             self.sim(*sweep, "--shard", shard, "-o", "out", code=1)
         self.assertEqual(figures_in(self.sim("merge", "out", code=1)), told)
 
+    def test_the_busiest_resource_is_the_one_that_limits_the_load(self) -> None:
+        regions = ("cluster: {node_settings: [{nodes: n1 n2, datacentre: us}, "
+                   "{nodes: n3, datacentre: eu}]}\nnetwork: {datacentres: [{from: us, to: eu, "
+                   "shared: SHARED, link: {latency: 1ms, bandwidth: 1MB}}]}")
+        writes = "nodes: n1, rate: 700, value_size: 1KB, values: random, mix: {set: 1}"
+        reads = "node: any, rate: 150, stored: true, value_size: 10KB, mix: {get: 1}"
+        for limit, world, load in (
+                ("line from us to eu", regions.replace("SHARED", "true"), writes),
+                ("link from n1 to n3", regions.replace("SHARED", "false"), writes),
+                ("network of client1", "cluster: {keyspace: {r: 1}}\nnetwork: {host_bandwidth: 1MB}",
+                 reads),
+                ("processor of n1", "cluster: {step_cost: 50us}\ndisk: {sync_latency: 5ms}", writes),
+                ("disk of n", "disk: {sync_latency: 5ms, bandwidth: 1MB}", writes),
+                ("disk of n", "disk: {sync_latency: 5ms}", "think_time: 0, mix: {set: 1}")):
+            with self.subTest(world=world, load=load):
+                self.write(f"duration: 2s\n{world}\nclients: [{{start: 1s, keys: 200, {load}}}]\n")
+                self.assertRegex(figures_in(self.sim("run", "s.yaml"))["busiest"], "^" + limit)
+
     def test_a_ramp_that_finds_no_limit_says_so(self) -> None:
         self.write(RAMP)
         gentle = ("run", "s.yaml", *sets("clients.web.ramp_to=50"))
