@@ -51,7 +51,7 @@ operations:
   - {at: 7703344767ns, client: b2, node: n1, set: "rf:6"}
   - {at: 8130960266ns, client: a1, node: n2, set: "rf:37", size: 100, ttl: 1480ms}
   - {at: 8150877886ns, client: b1, node: n4, expire: "rf:6", ttl: 920ms}
-  - {at: 9517363139ns, client: sessions1, node: n4, set: sessions15, size: 200, ttl: 120ms}
+  - {at: 9417363139ns, client: sessions1, node: n4, set: sessions15, size: 200, ttl: 120ms}
   - {at: 9837636398ns, client: a4, node: n3, get: "rf:6"}
   - {at: 9851470067ns, client: sessions2, node: n4, set: sessions15, size: 200, ttl: 120ms}
 faults:

@@ -4,7 +4,7 @@
 # - has_served(injector->history, node, now)
 # + record->spell.condition == CONDITION_WELL
 name: given_up_member_runs_at_its_removal
-duration: 3685100us
+duration: 3669100us
 converge_within: 402s
 seed_offset: 235899
 cluster:
@@ -32,7 +32,7 @@ clients:
   - {name: b, count: 6}
   - {name: flow, count: 3}
 operations:
-  - {at: 3680ms, client: a1, node: n3, put: "qb:160"}
+  - {at: 3664ms, client: a1, node: n3, put: "qb:160"}
 faults:
   - {at: 270ms, kind: pause, nodes: n2, for: 1560ms}
   - {at: 280ms, kind: lose, nodes: n1}
