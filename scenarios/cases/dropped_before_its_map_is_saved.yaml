@@ -9,6 +9,7 @@ cluster:
   keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
   gossip_interval: 100ms
   request_timeout: 200ms
+  handoff_interval: 0
   anti_entropy_interval: 500ms
   store: {memtable: 1KiB, log_segment: 16KiB}
 disk: {write_latency: 1ms, sync_latency: 30ms}

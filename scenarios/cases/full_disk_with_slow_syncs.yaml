@@ -38,7 +38,7 @@ cluster:
   suspect_after: 300ms
   dead_after: 400ms
   hedge_after: 32ms
-  handoff_interval: 740ms
+  handoff_interval: 0
   anti_entropy_interval: 1140ms
   read_repair: false
   restart_after_halt: 780ms

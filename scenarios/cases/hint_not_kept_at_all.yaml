@@ -4,7 +4,7 @@
 # cluster did not converge within 60.000 s after the last fault: n1 and n2 have different trees
 # over partition 22
 # proof: engine/node/coordinator/write_round.c
-# - quorum->keyspace->config.sloppy && i < quorum->n
+# - keeps_own_hints(node, quorum->keyspace) && i < quorum->n
 # + false
 name: hint_not_kept_at_all
 duration: 2300ms

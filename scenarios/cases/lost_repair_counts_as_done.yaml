@@ -10,6 +10,7 @@ cluster:
   request_timeout: 300ms
   gossip_interval: 100ms
   reconnect_after: 20ms
+  handoff_interval: 0
   anti_entropy_interval: 60s
   read_repair: false
   store: {sync: always}

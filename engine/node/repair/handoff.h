@@ -4,6 +4,7 @@
  *     handoff.c           when a pass (hint_pass.h) runs, and what it reads
  *     handoff_replica.c   its driver for a member that stays: PEER_WRITE, asked to be durable
  *     handoff_heirs.c     its driver for a member that leaves: a hint for each heir
+ *     hint_relay.c        lets one pass serve all replicas of a distant data centre
  *     handoff_settle.c    does what hint_fate.h says
  *
  * A hint leaves this node's store only after its target has it durably, so that no crash on either
@@ -23,9 +24,12 @@ struct node;
 
 struct handoff {
     struct hint_pass pass;
-    struct deadline timer; /* for the next pass */
+    struct deadline timer; /* for the next pass, or for the companions in the one that runs */
     struct task task;      /* of the pass that runs */
     uint64_t removed;      /* hints, since the last log message */
+    struct instant heard_at; /* the pass has begun, or the member has answered it */
+    bool awaits_turn;        /* behind the pass for another member of its data centre */
+    bool is_late;            /* as a companion: it has not answered a relayed hint in time */
     /* Versions of the map when a pass began: the last that brought the member every hint; and, by
      * partition, the last that brought them to its heirs. Null until one has. */
     bool cannot_remove; /* the disk had no space to remove the last hint that was delivered */
@@ -72,6 +76,10 @@ enum store_status handoff_read(struct node *node, const struct hint_pass *pass, 
                                uint64_t waiter, struct store_entry *entry, struct entry_key *key);
 /* Pauses or ends a pass that has read no hint, or one that cannot go now. */
 void handoff_stop_reading(struct hint_pass *pass, enum store_status read);
+/* handoff_replica.c: the member's answer for this place of the pass with this number. `has_it`: it
+ * has stored the hint durably. */
+void handoff_take_answer(struct node *node, uint32_t member, uint32_t number, uint32_t place,
+                         enum peer_status status, bool has_it);
 /* handoff_heirs.c */
 bool handoff_has_space_for_heirs(const struct node *node);
 void handoff_serve_heirs(struct node *node, uint32_t member);

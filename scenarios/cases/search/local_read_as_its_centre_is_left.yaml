@@ -19,7 +19,7 @@ cluster:
   gossip_interval: 65ms
   suspect_after: 231ms
   dead_after: 274ms
-  handoff_interval: 581ms
+  handoff_interval: 0
   anti_entropy_interval: 500ms
   read_repair: false
   store:

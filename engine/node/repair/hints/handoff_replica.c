@@ -5,6 +5,7 @@
 #include "engine/node/peers/peers.h"
 #include "engine/node/repair/handoff.h"
 #include "engine/node/repair/heirs.h"
+#include "engine/node/repair/hints/hint_relay.h"
 #include "engine/node/replica/replica.h"
 
 /* Asked before and after the hint travels, because the map may change meanwhile. */
@@ -32,30 +33,30 @@ static void send_hint(struct node *node, uint32_t member, const struct store_ent
         .payload = entry->value,
         .flags = PEER_FLAG_DURABLE,
     };
+    hint_relay_plan(node, member, slot, &place, &message);
     bool is_sent = peer_send(node, member, &message);
     CHECK(is_sent); /* the peer is usable */
     MARK(node, HINT_SENT, .member = member);
     MARK_IF(node, node->moving.phase == MOVING_JOINT, HINT_SENT_IN_JOINT_PHASE);
 }
 
-void handoff_on_reply(struct node *node, uint32_t member, const struct peer_message *message) {
+void handoff_take_answer(struct node *node, uint32_t member, uint32_t number, uint32_t place,
+                         enum peer_status status, bool has_it) {
     struct hint_pass *pass = &handoff_at(node, member)->pass;
-    if (number_member(message->request) != member)
-        return;
-    struct hint_slot *slot = hint_pass_answered(pass, number_generation(message->request),
-                                                number_place(message->request), node->now);
+    struct hint_slot *slot = hint_pass_answered(pass, number, place, node->now);
     if (slot == NULL)
         return;
+    handoff_at(node, member)->heard_at = node->now;
     /* Answers to what was sent along with a refused hint do not say that there is space again. */
-    if (message->status == PEER_NO_SPACE || pass->phase == HINT_PASS_READING)
-        hints_note_answer(node, member, message->status == PEER_NO_SPACE);
-    struct placement place = placement_of(node, handoff_key_of(slot).key);
-    bool is_no_owner = (message->status == PEER_REFUSED || message->status == PEER_OTHER_MAP) &&
-                       !member_owns(node, place.partition, place.keyspace->key_class, member);
+    if (status == PEER_NO_SPACE || pass->phase == HINT_PASS_READING)
+        hints_note_answer(node, member, status == PEER_NO_SPACE);
+    struct placement owners = placement_of(node, handoff_key_of(slot).key);
+    bool is_no_owner = (status == PEER_REFUSED || status == PEER_OTHER_MAP) &&
+                       !member_owns(node, owners.partition, owners.keyspace->key_class, member);
     MARK_IF(node, is_no_owner, HINT_TARGET_IS_NO_OWNER);
-    slot->member_has_it = message->status == PEER_OK && (message->flags & PEER_FLAG_DURABLE) != 0;
+    slot->member_has_it = has_it;
     if (slot->member_has_it || is_no_owner) {
-        note_owners(node, member, slot, &place);
+        note_owners(node, member, slot, &owners);
         handoff_settle(node, member, slot);
         return;
     }
@@ -64,6 +65,15 @@ void handoff_on_reply(struct node *node, uint32_t member, const struct peer_mess
     hint_pass_give_up(pass);
     hint_pass_release(pass, slot, false);
     handoff_go_on_later(node, member);
+}
+
+void handoff_on_reply(struct node *node, uint32_t member, const struct peer_message *message) {
+    bool has_it = message->status == PEER_OK && (message->flags & PEER_FLAG_DURABLE) != 0;
+    if (hint_relay_is_answer(message))
+        hint_relay_on_reply(node, member, message, has_it);
+    else if (number_member(message->request) == member)
+        handoff_take_answer(node, member, number_generation(message->request),
+                            number_place(message->request), message->status, has_it);
 }
 
 static void note_delivered(struct node *node, uint32_t member) {

@@ -5,6 +5,7 @@
 #include "engine/node/repair/handoff.h"
 #include "engine/node/repair/heirs.h"
 #include "engine/node/repair/hints/hint_fate.h"
+#include "engine/node/repair/hints/hint_relay.h"
 #include "engine/node/replica/replica.h"
 
 struct settling {
@@ -127,6 +128,42 @@ static enum store_status meet_fate(struct node *node, const struct settling *hin
     return remove_hint(node, hint);
 }
 
+/* The companion has the object that was sent, so its own hint is judged as if that had been. */
+static enum store_status settle_companion(struct node *node, const struct settling *sent,
+                                          uint32_t companion) {
+    struct entry_key key = handoff_key_of(sent->slot);
+    struct hint_slot own = {
+        .hash = sent->slot->hash,
+        .size = sent->slot->size,
+        .member_has_it = true,
+    };
+    if (heirs_are_needed(node, companion, &sent->place, 0))
+        return STORE_OK;
+    key.target = node->member_ids[companion];
+    entry_key_encode(&key, &own.entry);
+    struct settling hint = *sent;
+    hint.member = companion;
+    hint.slot = &own;
+    enum hint_fate fate;
+    hints_note_answer(node, companion, false);
+    enum store_status status = meet_fate(node, &hint, &fate);
+    buffer_deinit(&own.entry);
+    return status;
+}
+
+/* False when it must be tried again, and `status` says why. */
+static bool settle_companions(struct node *node, const struct settling *hint,
+                              enum store_status *status) {
+    uint32_t *left = &hint->slot->companions.have_it;
+    for (; *left != 0; *left &= *left - 1) {
+        uint32_t companion = hint_relay_first_companion(node, hint->slot, *left);
+        *status = companion == MEMBER_NONE ? STORE_OK : settle_companion(node, hint, companion);
+        if (*status == STORE_BUSY || *status == STORE_NEED_BLOCK)
+            return false;
+    }
+    return true;
+}
+
 void handoff_settle(struct node *node, uint32_t member, struct hint_slot *slot) {
     struct settling hint = {.member = member,
                             .slot = slot,
@@ -134,7 +171,9 @@ void handoff_settle(struct node *node, uint32_t member, struct hint_slot *slot) 
                             .key = handoff_key_of(slot).key};
     hint.place = placement_of(node, hint.key);
     enum hint_fate fate = HINT_RETRY;
-    enum store_status status = meet_fate(node, &hint, &fate);
+    enum store_status status;
+    if (settle_companions(node, &hint, &status))
+        status = meet_fate(node, &hint, &fate);
     if (status == STORE_BUSY)
         replica_wait_for_room(node, hint.waiter);
     if (status == STORE_BUSY || status == STORE_NEED_BLOCK)

@@ -51,6 +51,13 @@ enum hint_slot_state { HINT_SLOT_FREE, HINT_SLOT_SENT, HINT_SLOT_SETTLING };
 /* Where the next hint is, seen from the cursor. FIRST: the cursor is the prefix of all. */
 enum hint_cursor { HINT_CURSOR_FIRST, HINT_CURSOR_AT, HINT_CURSOR_AFTER };
 
+/* Of a hint that its member passes on (hint_relay.h): a bit for each place among its key's owners. */
+struct hint_companions {
+    uint32_t all, awaited, have_it;
+    uint64_t placement_changes; /* the node's, when the hint was sent */
+    struct instant late_at;     /* once the member itself has answered */
+};
+
 struct hint_slot {
     enum hint_slot_state state;
     struct buffer entry; /* the hint's key in the store */
@@ -59,6 +66,7 @@ struct hint_slot {
     struct instant sent_at;
     /* For the user: */
     bool member_has_it, heirs_are_needed;
+    struct hint_companions companions;
     uint8_t owners_done; /* Number of the key's owners that have the hint, or are no heirs. */
     /* The hint's value, while it waits to be given to an heir. It is freed with the slot. */
     struct buffer value;
