@@ -353,6 +353,15 @@ class Clients(ProgramTest):
             test $(for i in {1..20}; do db CLUSTER MYID; done | sort -u | wc -l) = 2"""),
                     "clients: [{name: app, node: any}]")
 
+    def test_a_program_and_its_load_balancer_stay_in_their_data_centre(self):
+        for choice in ("sticky", "any"):
+            result = self.expect(
+                "passed", shell("for i in {1..8}; do db SET a 1; done"),
+                "{cluster: {node_settings: [{nodes: n1 n2, datacentre: us}, "
+                "{nodes: n3, datacentre: eu}]}, "
+                f"clients: [{{name: app, datacentre: eu, node: {choice}}}]}}")
+            self.assertEqual(result["replayed"].count("SET a 1 at n3"), 8)
+
     def test_a_flood_of_bytes_is_refused(self):
         self.expect("refused", python("""
             import socket
