@@ -13,7 +13,7 @@ cluster:
 disk: {sync_latency: 1ms..3ms, unsynced: lost}
 clients:
   - {name: orders, count: 4, rate: 200, start: 1s, stop: 5s, key_prefix: "order:", keys: 10000,
-     mix: {set: 1}}
+     timeout: 400ms, mix: {set: 1}}
 faults:
   - {at: 4500ms..5s, for: 1s, kind: crash, nodes: all, how: power}
 expect:

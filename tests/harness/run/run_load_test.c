@@ -95,7 +95,7 @@ static void backlogs_that_nothing_works_off_are_found(void **state) {
     "request_timeout: 300ms, %s}\nexpect: {backlogs: checked}\nfaults: [%s]\n"                     \
     "clients: [{nodes: n1, rate: 60, keys: 1000, distribution: sequential, %s}]\n"
     static const char DOWN[] = "{at: 1s, kind: crash, nodes: n3}";
-    static const char STRICT[] = "keyspace: {sloppy: false}";
+    static const char STRICT[] = "handoff_interval: 0, keyspace: {sloppy: false}";
     static const char DELETES[] = "mix: {remove: 1}", EXPIRING[] = "ttl: 100ms, mix: {set: 1}";
     assert_passed(run_of(STEADY, STRICT, "", DELETES));
     assert_passed(run_of(STEADY, STRICT, "", EXPIRING));
