@@ -5,13 +5,14 @@
 # - finds_none && !hints_came_during_pass(node, member)
 # + finds_none
 name: hint_stored_while_its_pass_reads
-seed_offset: 149125
+seed_offset: 36
 duration: 6s
 cluster:
   nodes: 4
   keyspace: {n: 3, r: 1, w: 2, sloppy: true, dw: 0}
   partitions: 4
   request_timeout: 200ms
+  hedge_after: 10ms
   gossip_interval: 100ms
   suspect_after: 300ms
   handoff_interval: 100ms
