@@ -12,7 +12,7 @@
 void world_restart_meters(struct world *world);
 /* Time of the resource's busiest part. A host's network is its interface and outgoing links. */
 struct duration world_busy_time(const struct world *world, uint32_t host, enum resource resource);
-/* The same of a disk's queue of reads, `iops` and bandwidth, without the time in writes and syncs. */
+/* The same of a disk's read queue, `iops` and bandwidth, without the time in writes and syncs. */
 struct duration world_disk_capacity_used(const struct world *world, uint32_t host);
 /* To which of the first `hosts` the host's busiest link leads. WORLD_NO_HOST: its interface is
  * busier than each. */

@@ -314,7 +314,7 @@ uint32_t run_share_of_load(const struct run *run, struct duration busy);
 void run_measure_busiest(struct run *run);
 void run_name_resource(const struct run *run, uint32_t host, enum resource resource,
                        char name[RESOURCE_NAME_SIZE]);
-struct busiest_resource run_busiest(const struct run *run);
+struct busiest_resource run_busiest(const struct run *run, bool misses_rate, bool is_overloaded);
 /* Once, before the last visit: what the checker reads is no traffic of the scenario. */
 void run_count_traffic(struct run *run);
 void run_check_objectives(struct run *run);

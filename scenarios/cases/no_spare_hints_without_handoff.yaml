@@ -1,5 +1,5 @@
-# A node that delivers no hints must keep none that it can do without: they would hold back tombstone
-# GC for good, although anti-entropy has brought n3 all that it missed.
+# A node that delivers no hints must keep none that it can do without: they would hold back
+# tombstone GC for good, although anti-entropy has brought n3 all that it missed.
 # proof: engine/node/coordinator/write_round.c
 # - (node->config.handoff_interval.nanoseconds > 0 &&
 # + (node != NULL &&

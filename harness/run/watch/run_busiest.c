@@ -1,7 +1,6 @@
 /* Which resource was nearest to limiting the load, among those of nodes, clients and links. */
 #include "harness/run/run_internal.h"
 
-#include "harness/run/caveats.h"
 #include "sim/world_meters.h"
 
 #include <stdio.h>
@@ -71,8 +70,7 @@ static bool has_closed_loop(const struct scenario *scenario) {
 
 /* With group commit a disk syncs nearly all the time at a small part of the writes that it can
  * take. Its syncs limit only clients that wait for replies before they send more. */
-struct busiest_resource run_busiest(const struct run *run) {
-    const uint64_t *figures = run->history->figures;
-    bool clients_wait = has_closed_loop(run->scenario) || caveats_miss_rate(figures);
-    return clients_wait && !caveats_name_overload(figures) ? run->busiest_with_syncs : run->busiest;
+struct busiest_resource run_busiest(const struct run *run, bool misses_rate, bool is_overloaded) {
+    bool clients_wait = has_closed_loop(run->scenario) || misses_rate;
+    return clients_wait && !is_overloaded ? run->busiest_with_syncs : run->busiest;
 }

@@ -99,7 +99,6 @@ void run_fill_service(const struct run *run, struct service_report *report) {
     report->load_seconds = measure_load_seconds(run);
     if (run->history->requests->ramp != NULL)
         report->ramp = measure_ramp(run);
-    report->busiest = run_busiest(run);
     report->objective_count = scenario->expect.objective_count;
     for (uint32_t i = 0; i < report->objective_count; i++)
         report->objectives[i] = result_of(run, i);

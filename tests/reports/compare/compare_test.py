@@ -21,9 +21,9 @@ TAIL = """name: shop
 duration: 6s
 cluster: {nodes: 5, partitions: 64}
 clients:
-  - {name: web, count: 4, rate: 200, retries: 1, keys: 200, mix: {get: 4, set: 1}}
-  - {name: pay, count: 1, rate: 1, retries: 1, key_prefix: "pay:", mix: {get: 1}}
-faults: [{at: 2s, for: 2s, kind: crash, how: power, nodes: random}]
+  - {name: web, count: 4, rate: 200, nodes: n1..n4, keys: 200, mix: {get: 4, set: 1}}
+  - {name: pay, count: 1, rate: 1, nodes: n1..n4, key_prefix: "pay:", mix: {get: 1}}
+faults: [{at: 2s, for: 2s, kind: crash, how: power, nodes: n5}]
 """
 REGIONS = """name: regions
 duration: 8s

@@ -220,10 +220,9 @@ static void with_clients_on_both_sides_a_setting_answers_or_is_fresh(void **stat
     const struct split_figures *sure = &measured->rows[DEFAULT].in_split[STRICT];
     assert_true(fast->answered.low > sure->answered.high + 0.2);
     assert_true(fast->stale.low > 0.2);
-    /* Without fallbacks there are no hints, so repair takes a while. */
-    const struct split_figures *unhinted = &measured->rows[FAST].in_split[STRICT];
-    assert_true(unhinted->last_stale > 0 && unhinted->stale_after.value > 0);
-    assert_true(unhinted->stale_after.value < unhinted->stale.value);
+    /* Without fallbacks the replicas keep the hints, so staleness ends with the split too. */
+    const struct split_figures *unsloppy = &measured->rows[FAST].in_split[STRICT];
+    assert_true(unsloppy->stale_after.value < unsloppy->stale.value / 10);
     assert_true(sure->stale.requests > 100 && sure->stale.value == 0 && sure->last_stale == 0);
 }
 

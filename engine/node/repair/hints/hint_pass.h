@@ -51,7 +51,7 @@ enum hint_slot_state { HINT_SLOT_FREE, HINT_SLOT_SENT, HINT_SLOT_SETTLING };
 /* Where the next hint is, seen from the cursor. FIRST: the cursor is the prefix of all. */
 enum hint_cursor { HINT_CURSOR_FIRST, HINT_CURSOR_AT, HINT_CURSOR_AFTER };
 
-/* Of a hint that its member passes on (hint_relay.h): a bit for each place among its key's owners. */
+/* Of a hint that its member passes on (hint_relay.h): a bit for each owner of its key. */
 struct hint_companions {
     uint32_t all, awaited, have_it;
     uint64_t placement_changes; /* the node's, when the hint was sent */
