@@ -4,7 +4,7 @@
 # - store_unreadable_count(node->store) > 0
 # + false
 name: leaver_is_needed_for_an_unreadable_hint
-seed_offset: 895766
+seed_offset: 895884
 duration: 6s
 cluster:
   nodes: 4

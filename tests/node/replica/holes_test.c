@@ -101,9 +101,10 @@ static void writes_by_an_old_map_stay_reported_on_a_node_that_is_no_replica(void
     const struct partition_view view = {.is_compared = true, .has_newest_map = true};
     struct holes holes = holes_of(SELF, false), restarted;
     struct buffer record = {0};
-    assert_false(holes_diverge(&holes));
-    holes.of[0].astray = 1;
-    assert_true(holes_diverge(&holes));
+    assert_false(holes_diverge(&holes, SERVED_WITH_OTHERS));
+    holes.of[0].astray[SERVED_WITH_OTHERS] = 1;
+    assert_false(holes_diverge(&holes, SERVED_ALONE));
+    assert_true(holes_diverge(&holes, SERVED_WITH_OTHERS));
     holes_encode(&holes, &record);
     holes_init(&restarted, 1);
     holes_take_keyspaces(&restarted, &(struct key_scope){0}, 1);

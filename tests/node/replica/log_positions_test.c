@@ -68,6 +68,26 @@ static void lost_unsynced_writes_are_doubted_once_even_across_a_restart(void **s
     buffer_deinit(&record);
 }
 
+static void only_the_service_of_lives_after_the_lost_one_counts(void **state) {
+    (void)state;
+    struct own_lives lives = {0}, restarted;
+    struct buffer record = {0};
+    own_lives_begin(&lives, A, 10);
+    own_lives_begin(&lives, B, 50);
+    lives.of[0].service = SERVED_WITH_OTHERS;
+    lives.of[1].service = SERVED_ALONE;
+    assert_int_equal(own_lives_service_after(&lives, A), SERVED_NOT);
+    own_lives_encode(&lives, &record);
+    struct reader reader = reader_of(buffer_bytes(&record));
+    own_lives_decode(&restarted, &reader);
+    assert_true(reader_finished(&reader));
+    own_lives_begin(&restarted, C, 60);
+    assert_int_equal(own_lives_service_after(&restarted, A - 1), SERVED_WITH_OTHERS);
+    assert_int_equal(own_lives_service_after(&restarted, A), SERVED_ALONE);
+    assert_int_equal(own_lives_service_after(&restarted, B), SERVED_NOT);
+    buffer_deinit(&record);
+}
+
 static void no_number_of_honest_restarts_looks_like_a_rollback(void **state) {
     (void)state;
     struct own_lives lives = {0};
@@ -149,6 +169,7 @@ int main(void) {
         cmocka_unit_test(an_unknown_life_counts_only_if_it_has_written),
         cmocka_unit_test(a_forgotten_life_counts_only_beyond_the_oldest_start),
         cmocka_unit_test(lost_unsynced_writes_are_doubted_once_even_across_a_restart),
+        cmocka_unit_test(only_the_service_of_lives_after_the_lost_one_counts),
         cmocka_unit_test(no_number_of_honest_restarts_looks_like_a_rollback),
         cmocka_unit_test(restarts_without_writes_push_no_position_out),
         cmocka_unit_test(the_present_life_stays_although_its_clock_was_set_back),

@@ -8,39 +8,69 @@
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica_state.h"
 
+/* Streaming ends only when all members know of it. So a node that has not seen it has lost a map,
+ * while one that has merely skipped a plan or a commit has written to the right replicas. */
+static bool has_missed_streaming(const struct node *node, const struct map_contents *next,
+                                 uint16_t partition) {
+    const struct replica_set *was = trust_replicas(&node->replica->trust, partition);
+    const struct map_partition *now = &next->partitions[partition];
+    bool is_joint = next->is_joint && map_partition_moves(next, now);
+    if (now->moved + is_joint <= was->handovers)
+        return false;
+    if (now->moved + is_joint > was->handovers + was->moves)
+        return true;
+    /* The move that the node knows may have been planned anew. */
+    const struct map_owners *readers = is_joint ? &now->next : &now->owners;
+    for (uint32_t i = 0; i < readers->count; i++) {
+        uint32_t member = member_of_id(node, next->members[readers->members[i]].id), place = 0;
+        while (place < was->count && was->members[place] != member)
+            place++;
+        if (place == was->count)
+            return true;
+    }
+    return false;
+}
+
 /* A member with a newer map does not count as heard, and takes no write by the old one. */
-static bool had_write_quorum(const struct node *node, const struct keyspace *keyspace,
-                             uint16_t partition) {
-    struct placement place = placement_in(node, keyspace, partition);
-    const struct keyspace_config *config = &keyspace->before;
+static void note_astray(struct node *node, uint32_t keyspace, uint16_t partition) {
+    struct placement place = placement_in(node, &node->keyspaces[keyspace], partition);
+    const struct keyspace_config *config = &node->keyspaces[keyspace].before;
+    uint32_t *astray = node->replica->loss.holes.of[partition].astray;
     uint32_t heard = 0, takers = config->sloppy ? place.list_size : place.n;
+    uint32_t needed = min_u32(config->w, most_of(place.before));
+    if (!place.self_is_owner)
+        return;
     for (uint32_t i = 0; i < takers; i++)
         heard += is_self(node, place.list[i]) || write_floor_is_heard(node, place.list[i]);
-    return place.self_is_owner && heard >= min_u32(config->w, most_of(place.before));
+    if (heard >= needed && node->takes_clients && node->replica->rollback.last_write != 0)
+        astray[SERVED_NOT] |= 1U << keyspace;
+    astray[needed > 1 ? SERVED_WITH_OTHERS : SERVED_ALONE] |= 1U << keyspace;
 }
 
 static void report(struct node *node) {
     struct loss_state *loss = &node->replica->loss;
-    if (!loss->has_old_disk || !holes_diverge(&loss->holes))
+    const struct rollback *rollback = &node->replica->rollback;
+    enum service earlier = rollback->last_lost == 0
+                               ? SERVED_NOT
+                               : own_lives_service_after(&rollback->lives, rollback->last_lost);
+    if (!loss->has_old_disk || !holes_diverge(&loss->holes, earlier))
         return;
     MARK(node, DIVERGENCE_REPORTED);
-    narrate(node, NOTE_ERROR,
-            "has taken writes on an old disk, by a cluster map that was outdated: they may replace "
-            "later ones, or be lost");
+    narrate(
+        node, NOTE_ERROR,
+        "has served on an old disk, by a cluster map that was outdated: writes of that time may "
+        "replace later ones, or be lost");
     loss_note_news(node);
 }
 
 void divergence_note_map(struct node *node, const struct map_contents *next) {
-    const struct rollback *rollback = &node->replica->rollback;
-    if (next->version <= node->map + 1 || !node->takes_clients || !rollback->is_possible ||
-        rollback->last_write == 0)
+    if (!node->replica->rollback.is_possible)
         return;
     for (uint16_t partition = 0; partition < next->partition_count; partition++) {
-        for (uint32_t i = 0; i < node->keyspace_count; i++) {
-            if (next->partitions[partition].since > node->map &&
-                had_write_quorum(node, &node->keyspaces[i], partition))
-                node->replica->loss.holes.of[partition].astray |= 1U << i;
-        }
+        if (!has_missed_streaming(node, next, partition))
+            continue;
+        for (uint32_t i = 0; i < node->keyspace_count; i++)
+            note_astray(node, i, partition);
     }
     report(node);
 }
@@ -48,4 +78,16 @@ void divergence_note_map(struct node *node, const struct map_contents *next) {
 void divergence_note_old_disk(struct node *node) {
     node->replica->loss.has_old_disk = true;
     report(node);
+}
+
+void divergence_look(struct node *node) {
+    report(node);
+    if (!node->takes_clients || !node->replica->rollback.is_possible)
+        return;
+    enum service service = SERVED_ALONE;
+    for (uint32_t member = 0; members_next(node, &member); member++) {
+        if (!is_self(node, member) && write_floor_is_heard(node, member))
+            service = SERVED_WITH_OTHERS;
+    }
+    rollback_note_service(node, service);
 }

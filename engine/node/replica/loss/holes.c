@@ -93,7 +93,9 @@ void holes_take_keyspaces(struct holes *holes, const struct key_scope *keyspaces
     }
     for (uint32_t partition = 0; !is_same && partition < holes->partition_count; partition++) {
         const struct hole *hole = &holes->of[partition];
-        struct hole next = {.astray = heirs_of(heirs, hole->astray)};
+        struct hole next = {0};
+        for (uint32_t service = 0; service < SERVICES; service++)
+            next.astray[service] = heirs_of(heirs, hole->astray[service]);
         for (uint32_t kind = 0; kind < HOLE_KINDS; kind++)
             next.open[kind] = heirs_of(heirs, hole->open[kind]);
         update(holes, (uint16_t)partition, next);
@@ -160,13 +162,16 @@ void holes_roll_back(struct holes *holes, uint64_t id) {
     holes_miss_original(holes);
 }
 
-bool holes_diverge(struct holes *holes) {
+bool holes_diverge(struct holes *holes, enum service earlier) {
     bool opens_any = false;
     for (uint32_t i = 0; i < holes->partition_count; i++) {
-        uint32_t astray = holes->of[i].astray;
+        uint32_t astray = 0;
+        for (uint32_t service = 0; service <= earlier; service++)
+            astray |= holes->of[i].astray[service];
         if (astray == 0)
             continue;
-        holes->of[i].astray = 0;
+        for (uint32_t service = 0; service < SERVICES; service++)
+            holes->of[i].astray[service] &= ~astray;
         holes_open(holes, (uint16_t)i, HOLE_DIVERGED, astray);
         opens_any = true;
     }

@@ -34,6 +34,7 @@
 #include "engine/data/leaf_ranges.h"
 #include "engine/data/ring.h"
 #include "engine/node/replica/loss/directories.h"
+#include "engine/node/replica/loss/log_positions.h"
 
 enum { HOLES_KEYSPACES_MAX = 32 };
 
@@ -53,7 +54,9 @@ struct hole {
     uint32_t hopeless; /* By what the other replicas say, they cannot close the hole. */
     /* The hole was still hopeless after the node had fetched all that the replicas have. */
     uint32_t reported;
-    uint32_t astray; /* No hole: this process may have taken writes here by an old map. */
+    /* No holes: the node may have taken writes here by an old map, if an earlier life on the old
+     * disk has served like that. SERVED_NOT needs no such life: this process may have. */
+    uint32_t astray[SERVICES];
 };
 
 struct holes {
@@ -148,8 +151,8 @@ void holes_begin_restored(struct holes *holes, uint64_t id);
 void holes_miss_original(struct holes *holes);
 /* The directory is an earlier state of itself. It becomes directory `id`, and misses the later. */
 void holes_roll_back(struct holes *holes, uint64_t id);
-/* Rule 6, wherever `astray` is set. False when that is nowhere. */
-bool holes_diverge(struct holes *holes);
+/* Rule 6, wherever `astray` is set up to this service. False when that is nowhere. */
+bool holes_diverge(struct holes *holes, enum service earlier);
 /* Merges the notes. True when they tell of another directory of this node, so that no session so
  * far counts. All writes to the keyspaces in `by_consensus` need votes. */
 MUST_USE bool holes_hear(struct holes *holes, const struct statement *told, uint32_t by_consensus);

@@ -117,22 +117,41 @@ enum log_verdict own_lives_check(struct own_lives *lives, const struct log_posit
     return LOG_LACKS_UNSYNCED;
 }
 
+enum service own_lives_service_after(const struct own_lives *lives, uint64_t incarnation) {
+    enum service most = SERVED_NOT;
+    for (uint32_t i = 0; i + 1 < lives->count; i++) {
+        if (lives->of[i].incarnation > incarnation && lives->of[i].service > most)
+            most = lives->of[i].service;
+    }
+    return most;
+}
+
+enum { HAS_SERVICES = 128 }; /* in the byte of the count */
+
 void own_lives_encode(const struct own_lives *lives, struct buffer *to) {
-    buffer_put_u8(to, (uint8_t)lives->count);
+    bool has_services = false;
+    for (uint32_t i = 0; i < lives->count; i++)
+        has_services |= lives->of[i].service != SERVED_NOT;
+    buffer_put_u8(to, (uint8_t)(lives->count | (has_services ? HAS_SERVICES : 0)));
     for (uint32_t i = 0; i < lives->count; i++) {
         buffer_put_varint(to, lives->of[i].incarnation);
         buffer_put_varint(to, lives->of[i].start);
         buffer_put_varint(to, lives->of[i].doubted);
+        if (has_services)
+            buffer_put_u8(to, (uint8_t)lives->of[i].service);
     }
 }
 
 void own_lives_decode(struct own_lives *lives, struct reader *from) {
-    uint32_t count = reader_u8(from);
+    uint32_t first = reader_u8(from), count = first & ~(uint32_t)HAS_SERVICES;
     from->failed |= count > OWN_LIVES_MAX;
     for (uint32_t i = 0; i < count && !from->failed; i++) {
         lives->of[i].incarnation = reader_varint(from);
         lives->of[i].start = reader_varint(from);
         lives->of[i].doubted = reader_varint(from);
+        uint8_t service = (first & HAS_SERVICES) != 0 ? reader_u8(from) : SERVED_NOT;
+        from->failed |= service >= SERVICES;
+        lives->of[i].service = (enum service)service;
     }
     lives->count = from->failed ? 0 : count;
 }

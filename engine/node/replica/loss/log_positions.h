@@ -49,10 +49,14 @@ static inline bool log_position_is_of_life(const struct log_position *position,
 
 /* --- of this node */
 
+/* Whether a life has taken clients, and so may have acknowledged writes (divergence.h). */
+enum service { SERVED_NOT, SERVED_ALONE, SERVED_WITH_OTHERS, SERVICES };
+
 struct own_life {
     uint64_t incarnation;
     uint64_t start;   /* The life found the log at this sequence number. */
     uint64_t doubted; /* The node knows already that unsynced writes up to here are lost. */
+    enum service service;
 };
 
 /* The last lives on this disk, oldest first. The zero value has none. */
@@ -72,6 +76,8 @@ void own_lives_begin(struct own_lives *lives, uint64_t incarnation, uint64_t sta
  * returned only once. */
 enum log_verdict own_lives_check(struct own_lives *lives, const struct log_position *told,
                                  uint64_t written);
+/* The most that any life has done which began after this incarnation, except the present one. */
+enum service own_lives_service_after(const struct own_lives *lives, uint64_t incarnation);
 void own_lives_encode(const struct own_lives *lives, struct buffer *to);
 void own_lives_decode(struct own_lives *lives, struct reader *from);
 

@@ -97,6 +97,17 @@ static bool is_life_durable(struct node *node) {
     return rollback->record == LIFE_IS_DURABLE;
 }
 
+void rollback_note_service(struct node *node, enum service service) {
+    struct rollback *rollback = &node->replica->rollback;
+    struct own_life *life = &rollback->lives.of[rollback->lives.count - 1];
+    if (service <= life->service)
+        return;
+    life->service = service;
+    if (!is_life_durable(node))
+        rollback->record = LIFE_IS_UNSAVED;
+    rollback_save_again(node);
+}
+
 /* Promises count as data, because the ceiling is all that the disk has of them. A write that waits
  * for no sync counts once it has one, because until then a power loss could take it too. */
 void rollback_refresh(struct node *node) {

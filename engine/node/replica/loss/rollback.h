@@ -27,6 +27,7 @@ struct rollback {
     uint64_t last_write;     /* The sequence number of this life's last write of data. */
     uint64_t last_awaited;   /* The same of the last one whose answer waits for a sync. */
     struct instant saves_at; /* Positions change with every write, and are saved no sooner. */
+    uint64_t last_lost;      /* The incarnation of the last life known to be missing here, or 0. */
     bool is_unsaved;
     bool is_possible; /* The process began on a disk of which peers may know more. */
 };
@@ -37,6 +38,8 @@ void rollback_load(struct node *node, struct bytes saved);
 void rollback_save(struct node *node);
 /* The record may be lost. */
 void rollback_save_again(struct node *node);
+/* Raises the present life's service. The record reaches the log before the next write of data. */
+void rollback_note_service(struct node *node, enum service service);
 void rollback_on_heartbeat(struct node *node);
 /* Before writes are acknowledged or sent on. */
 void rollback_refresh(struct node *node);

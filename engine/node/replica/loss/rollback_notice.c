@@ -1,5 +1,6 @@
 /* What a node concludes from the positions that a peer remembers (rollback.h). */
 #include "engine/base/mark.h"
+#include "engine/base/min_max.h"
 #include "engine/node/core/narration.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica_state.h"
@@ -13,11 +14,20 @@ static void lose_writes(struct node *node, const char *why) {
     rollback_refresh(node);
 }
 
+static void miss_life(struct node *node, uint64_t incarnation) {
+    struct rollback *rollback = &node->replica->rollback;
+    rollback->last_lost = max_u64(rollback->last_lost, incarnation);
+}
+
 static void check_own(struct node *node, const struct log_position *told) {
     struct loss_state *loss = &node->replica->loss;
+    uint64_t first_life = node->replica->rollback.lives.of[0].incarnation;
     if (told->directory != (uint32_t)loss->holes.directories.own) {
+        if (loss->has_old_disk && told->incarnation > first_life)
+            miss_life(node, told->incarnation);
         if (!loss->holes.is_restored)
             return;
+        miss_life(node, first_life - 1); /* A restored node knows no life of its original. */
         holes_miss_original(&loss->holes);
         lose_writes(node,
                     "was restored into a cluster that has gone on, and refills from the others");
@@ -34,6 +44,7 @@ static void check_own(struct node *node, const struct log_position *told) {
         rollback_save_again(node);
         break;
     case LOG_IS_ROLLED_BACK:
+        miss_life(node, told->incarnation);
         holes_roll_back(&loss->holes, loss_draw_directory(node));
         lose_writes(node, "hears that its disk has gone back to an earlier state, and refills from "
                           "the others");
