@@ -132,19 +132,24 @@ static bool has_copies(const struct cluster_map *map, const struct order *order)
  * depends on its hosts at that time, so only the map tells. */
 static bool drop_lost_centres(const struct administrator *administrator,
                               const struct cluster_map *map, struct keyspace_config *keyspace) {
+    if (map == NULL)
+        return false;
+    uint32_t count;
+    const struct keyspace_config *all = map_target_keyspaces(cluster_map_contents(map), &count);
+    const struct keyspace_config *found = map_keyspace_at(all, count, keyspace_scope(keyspace));
     struct centres left = {0};
     for (uint32_t i = 0; i < keyspace->centres.count; i++) {
-        if (!roll_has_forced_out(administrator->roll, keyspace->centres.list[i].name))
+        struct bytes name = keyspace->centres.list[i].name;
+        bool is_rebuilt = centres_n(&found->centres, name) > 0;
+        if (is_rebuilt || !roll_has_forced_out(administrator->roll, name))
             left.list[left.count++] = keyspace->centres.list[i];
     }
-    if (map == NULL || left.count == keyspace->centres.count)
+    if (left.count == keyspace->centres.count)
         return false;
     if (left.count == 0) {
-        uint32_t count, heir = roll_heir(administrator->roll);
-        const struct keyspace_config *all = map_target_keyspaces(cluster_map_contents(map), &count);
-        left.list[left.count++] =
-            (struct centre){bytes_of_text(administrator->scenario->cluster.nodes[heir].datacentre),
-                            map_keyspace_at(all, count, keyspace_scope(keyspace))->n};
+        uint32_t heir = roll_heir(administrator->roll);
+        left.list[left.count++] = (struct centre){
+            bytes_of_text(administrator->scenario->cluster.nodes[heir].datacentre), found->n};
     }
     keyspace_config_shrink(keyspace, &left);
     return true;

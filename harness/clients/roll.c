@@ -13,6 +13,7 @@ struct roll {
     const struct scenario *scenario;
     enum membership_state members[SCENARIO_NODES_MAX];
     bool is_lost[SCENARIO_NODES_MAX], is_forced_out[SCENARIO_NODES_MAX];
+    bool was_last_there[SCENARIO_NODES_MAX]; /* Its data centre was given up with it. */
     bool awaits_force;
     struct buffer map; /* the newest that was noted, or removed somebody */
     uint64_t version;
@@ -96,14 +97,21 @@ void roll_force_out(struct roll *roll, uint32_t node) {
 
 bool roll_has_forced_out(const struct roll *roll, struct bytes datacentre) {
     bool has = false;
-    for (uint32_t i = 0; i < roll->scenario->cluster.node_count; i++) {
-        if (!bytes_equal(bytes_of_text(roll->scenario->cluster.nodes[i].datacentre), datacentre))
-            continue;
-        if (roll_has_member(roll, i))
-            return false;
-        has |= roll->is_forced_out[i];
-    }
+    for (uint32_t i = 0; i < roll->scenario->cluster.node_count; i++)
+        has |= roll->was_last_there[i] &&
+               bytes_equal(bytes_of_text(roll->scenario->cluster.nodes[i].datacentre), datacentre);
     return has;
+}
+
+static void note_lost_centres(struct roll *roll, const struct map_contents *forced) {
+    for (uint32_t i = 0; i < roll->scenario->cluster.node_count; i++) {
+        struct bytes datacentre = bytes_of_text(roll->scenario->cluster.nodes[i].datacentre);
+        bool is_empty = roll->is_forced_out[i];
+        for (uint32_t j = 0; j < forced->member_count; j++)
+            is_empty &= forced->members[j].standing == STANDING_LOST ||
+                        !bytes_equal(forced->members[j].datacentre, datacentre);
+        roll->was_last_there[i] |= is_empty;
+    }
 }
 
 uint32_t roll_heir(const struct roll *roll) {
@@ -138,6 +146,8 @@ void roll_hear(struct roll *roll, const struct cluster_map *map) {
             roll->members[i] = LET_IN;
         }
     }
+    if (has_awaited_force && !roll->awaits_force)
+        note_lost_centres(roll, cluster_map_contents(map));
     roll->is_stuck &= !has_awaited_force || roll->awaits_force;
     if (removes)
         roll->removal = roll->version_heard;
