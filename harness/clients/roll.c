@@ -95,6 +95,10 @@ void roll_force_out(struct roll *roll, uint32_t node) {
     roll->is_forced_out[node] = roll->awaits_force = true;
 }
 
+bool roll_is_forced_out(const struct roll *roll, uint32_t node) {
+    return roll->is_forced_out[node];
+}
+
 bool roll_has_forced_out(const struct roll *roll, struct bytes datacentre) {
     bool has = false;
     for (uint32_t i = 0; i < roll->scenario->cluster.node_count; i++)

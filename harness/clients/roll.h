@@ -31,6 +31,7 @@ bool roll_has_lost(const struct roll *roll, uint32_t node);
 void roll_replace_lost(struct roll *roll);
 /* No machine takes this lost node's place: a forced map gives it up, however many go with it. */
 void roll_force_out(struct roll *roll, uint32_t node);
+bool roll_is_forced_out(const struct roll *roll, uint32_t node);
 /* Whether such a map has left no member in this data centre. Others may have joined since. */
 bool roll_has_forced_out(const struct roll *roll, struct bytes datacentre);
 /* The node whose data centre takes the keyspaces that have no other one left. */

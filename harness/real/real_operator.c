@@ -178,6 +178,20 @@ static bool map_is_stuck(const struct real *real) {
            real_world_now(real).nanoseconds > real->run->workload_end.nanoseconds;
 }
 
+/* Gives up the members that `force_out` has destroyed. */
+static void spell_force_out(struct command_line *command, const struct real *real) {
+    const struct roll *roll = real->run->roll;
+    const char *heir = real->scenario->cluster.nodes[roll_heir(roll)].datacentre;
+    command_begin(command, real, "cluster", "give-up", "--force", "--accept-loss", NULL);
+    for (uint32_t i = 0; i < real->scenario->cluster.node_count; i++) {
+        if (roll_is_forced_out(roll, i) &&
+            cluster_map_find(real->map, truth_id_of(real->run->history, i)) != MAP_MEMBER_NONE)
+            command_add(command, "%s", real->nodes[i].name);
+    }
+    if (heir[0] != 0)
+        command_add(command, "--move-to=%s", heir);
+}
+
 /* The command refuses what would change nothing, such as a second try whose first had worked. */
 static bool is_in_force(const struct real *real, const struct order *order) {
     const struct map_contents *map = cluster_map_contents(real->map);
@@ -200,6 +214,10 @@ static bool choose_command(struct real *real, struct command_line *command) {
     struct real_operator *admin = &real->admin;
     struct administrator *administrator = real->run->administrators[admin->turn % ADMINISTRATORS];
     admin->ordered_by = NULL;
+    if (roll_awaits_force(real->run->roll)) {
+        spell_force_out(command, real);
+        return true;
+    }
     if (map_is_stuck(real)) {
         command_begin(command, real, "cluster", "give-up", "--force", NULL);
         return true;
