@@ -1,5 +1,5 @@
 # A second data centre is added. Later it is lost, and is removed after two minutes. The procedure
-# is in docs/topology.md#adding-and-removing-a-data-centre.
+# is in docs/regions.md.
 name: datacentre_comes_and_goes
 proves: a data centre is added, and a lost one removed, while the first one serves
 duration: 8m

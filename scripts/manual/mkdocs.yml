@@ -54,6 +54,7 @@ nav:
       - disks.md
       - recovery.md
       - topology.md
+      - regions.md
       - backup.md
       - upgrade.md
       - security.md
