@@ -82,11 +82,13 @@ faults: [{at: 1s, for: 2s, kind: partition, groups: [n3, rest]}]
                 ("link from n1 to n3", regions.replace("SHARED", "false"), writes),
                 ("network of client1", "cluster: {keyspace: {r: 1}}\nnetwork: {host_bandwidth: 1MB}",
                  reads),
-                ("processor of n1", "cluster: {step_cost: 50us}\ndisk: {sync_latency: 5ms}", writes),
+                ("processor of n1", "cluster: {step_cost: 50us}\ndisk: {sync_latency: 5ms}",
+                 writes),
                 ("disk of n", "disk: {sync_latency: 5ms, bandwidth: 1MB}", writes),
                 ("disk of n", "disk: {sync_latency: 5ms}", "think_time: 0, mix: {set: 1}")):
             with self.subTest(world=world, load=load):
-                self.write(f"duration: 2s\n{world}\nclients: [{{start: 1s, keys: 200, {load}}}]\n")
+                self.write(f"duration: 2s\n{world}\n"
+                           f"clients: [{{start: 1s, keys: 200, {load}}}]\n")
                 self.assertRegex(figures_in(self.sim("run", "s.yaml"))["busiest"], "^" + limit)
 
     def test_a_ramp_that_finds_no_limit_says_so(self) -> None:
