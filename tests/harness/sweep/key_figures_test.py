@@ -80,7 +80,8 @@ faults: [{at: 1s, for: 2s, kind: partition, groups: [n3, rest]}]
         for limit, world, load in (
                 ("line from us to eu", regions.replace("SHARED", "true"), writes),
                 ("link from n1 to n3", regions.replace("SHARED", "false"), writes),
-                ("network of client1", "cluster: {keyspace: {r: 1}}\nnetwork: {host_bandwidth: 1MB}",
+                ("network of client1",
+                 "cluster: {keyspace: {r: 1}}\nnetwork: {host_bandwidth: 1MB}",
                  reads),
                 ("processor of n1", "cluster: {step_cost: 50us}\ndisk: {sync_latency: 5ms}",
                  writes),
