@@ -145,6 +145,19 @@ bool draft_has_datacentres(const struct draft *draft) {
            tree_has_entry(draft->tree, "cluster.node_settings", "datacentre", "west");
 }
 
+static bool has_third_datacentre(const struct draft *draft) {
+    return tree_has_entry(draft->tree, "cluster.node_settings", "datacentre", "north");
+}
+
+/* Half of the keyspaces live in one data centre or use the third, so that many do not nest. */
+static void draw_centres(const struct draft *draft, struct tree *keyspace, const char *in_both) {
+    const char *apart = has_third_datacentre(draft)
+                            ? "{east: 2}|{west: 2}|{east: 2, west: 2, north: 1}|"
+                              "{east: 1, west: 1, north: 1}|{west: 2, north: 1}"
+                            : "{east: 2}|{west: 2}|{east: 1, west: 2}";
+    draft_set(draft, keyspace, "n", draft_one_in(draft, 2) ? apart : in_both);
+}
+
 /* Oracles demand most of quorums that overlap, so most do. A change of the keyspace mostly keeps
  * that, because the weakest promise of a run holds for all of it. */
 static bool wants_overlap(const struct draft *draft) {
@@ -171,7 +184,7 @@ static bool draws_linearizable(const struct draft *draft, struct tree *keyspace,
     tree_set_number(keyspace, "n", n < 3 && !draft_one_in(draft, 4) ? 3 : n);
     draft_set(draft, keyspace, "atomicity", "best_effort|best_effort|~");
     if (draft_has_datacentres(draft))
-        draft_set(draft, keyspace, "n", "{east: 2, west: 1}|{east: 2, west: 2}|3");
+        draw_centres(draft, keyspace, "{east: 2, west: 1}|{east: 2, west: 2}|3");
     return true;
 }
 
@@ -204,9 +217,10 @@ static void draw_keyspace(const struct draft *draft, struct tree *keyspace) {
     draft_set(draft, keyspace, "siblings", "~|~|~|~|winner|error");
     if (!draft_has_datacentres(draft) || draft_one_in(draft, 4))
         return;
-    draft_set(draft, keyspace, "n",
-              nodes < 5 ? "{east: 1, west: 1}|{east: 2, west: 1}|{east: 2, west: 2}"
-                        : "{east: 2, west: 2}|{east: 1, west: 3}|{east: 2, west: 3}");
+    draw_centres(draft, keyspace,
+                 nodes - has_third_datacentre(draft) < 5
+                     ? "{east: 1, west: 1}|{east: 2, west: 1}|{east: 2, west: 2}"
+                     : "{east: 2, west: 2}|{east: 1, west: 3}|{east: 2, west: 3}");
     draft_set(draft, keyspace, "r", "local|local|each|all|2");
     draft_set(draft, keyspace, "w", "local|each|each|all|2");
     if (is_strict && strcmp(tree_text(keyspace, "r"), "local") != 0) {
@@ -366,6 +380,8 @@ void draft_add_flow(struct draft *draft) {
 static void add_datacentres(const struct draft *draft) {
     tree_set(add_node_settings(draft, "all"), "datacentre", "west");
     tree_set(add_node_settings(draft, "n1 n3"), "datacentre", "east");
+    if (shrink_node_count(draft->tree) >= 5 && !draft_one_in(draft, 3))
+        tree_set(add_node_settings(draft, "n5"), "datacentre", "north");
     if (draft_one_in(draft, 3))
         return;
     struct tree *distance = tree_read(bytes_of_text("{from: east, to: west}"));
@@ -391,7 +407,8 @@ void draft_cluster(struct draft *draft) {
     add_nodes(draft);
     add_clients(draft);
     draw_keyspace_in(draft, draft->tree, false);
-    if (draft_wants(draft, THEME_TWO_KEYSPACES) || draft_one_in(draft, 12))
+    if (draft_wants(draft, THEME_TWO_KEYSPACES) ||
+        draft_one_in(draft, draft_has_datacentres(draft) ? 2 : 12))
         draw_keyspace_in(draft, draft->tree, true);
     for (uint32_t i = 0; i < KNOB_COUNT; i++) {
         if (draft_one_in(draft, KNOBS[i].rarity))

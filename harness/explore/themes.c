@@ -262,7 +262,7 @@ const struct theme THEMES[] = {
      .steps = "keyspaces",
      .histories = {"write keyspaces wait write|erase wait|- keyspaces any|- look wait look"}},
 
-    /* Two data centres: relays, and quorums that count by place. */
+    /* Two or three data centres: relays, quorums by place, and keyspaces that do not nest. */
     {.percent = 14, .traits = THEME_DATACENTRES,
      .kinds = "datacentre_outage datacentre_outage datacentre_outage cut",
      .marks = "write_relayed|write_relayed|relay_bypassed|write_quorum_",
