@@ -16,7 +16,7 @@
 void store_hold_log(struct store *store, bool holds);
 /* Whether a pump has put a write off, which no event will bring about. */
 bool store_has_held_log(const struct store *store);
-/* The least that a request has had to wait for a sync of the log. 0: none has ended yet. */
-struct duration store_quickest_sync(const struct store *store);
+/* How long a sync of the log takes even for few bytes. 0: none has ended yet. */
+struct duration store_sync_time(const struct store *store);
 
 #endif

@@ -215,6 +215,12 @@ void session_end_input(struct session *session) {
 
 void session_stop(struct session *session, enum close_reason reason) {
     CHECK(!session->is_running);
+    if (session->wait == SESSION_WAITS_FOR_TURN && reason == CLOSE_STOPPING) {
+        /* Without a reply, its client could not know that nothing was written. */
+        node_give_up_turn(session->node, &session->place);
+        session->wait = SESSION_WAITS_FOR_NOTHING;
+        run_buffered(session);
+    }
     session_close_soon(session, reason);
     session_flush(session);
 }

@@ -128,10 +128,13 @@ static void check_proposals(const struct node *node, const struct counted *count
 void coordinator_check(const struct node *node) {
     const struct request_pool *pool = &node->coordinator->requests;
     struct counted counted = {0};
+    uint64_t credit = 0;
     for (uint32_t i = 0; i < pool->chunk_count * REQUEST_CHUNK; i++) {
         const struct request *request = place(pool, i + 1);
         CHECK(number_index(request->number) == i);
         check_request(request, &counted);
+        for (uint32_t j = 0; j < request->tickets.count; j++)
+            credit += request->tickets.items[j].cost;
     }
     CHECK(counted.under_way == pool->under_way && counted.tails == pool->tails);
     CHECK(counted.tail_bytes == node->budget.tails && counted.asked_bytes == node->budget.asked);
@@ -139,5 +142,5 @@ void coordinator_check(const struct node *node) {
     check_tail(pool);
     check_free(pool, counted.free);
     route_cache_check(&node->coordinator->routes, node);
-    admission_check(node);
+    CHECK(credit == credit_held(&node->coordinator->credit));
 }

@@ -66,7 +66,7 @@ struct partition_set;
 
 /* Why a command has waited in vain. MEMBER_NONE stands for the replicas of its key. */
 struct busy_cause {
-    enum { BUSY_NOT, BUSY_OVERLOADED, BUSY_SILENT, BUSY_MEMORY } kind;
+    enum { BUSY_NOT, BUSY_OVERLOADED, BUSY_SILENT, BUSY_MEMORY, BUSY_STOPPING } kind;
     uint32_t member;
 };
 

@@ -26,6 +26,8 @@ static const char *why_no_keys(struct node *node, enum operation_kind kind) {
 
 static const char *why_busy(struct node *node, struct busy_cause cause) {
     bool is_silent = cause.kind == BUSY_SILENT;
+    if (cause.kind == BUSY_STOPPING)
+        return "this node is stopping";
     if (cause.kind == BUSY_MEMORY)
         return "this node is short of memory for commands and replies";
     if (cause.member == MEMBER_NONE)

@@ -28,6 +28,7 @@ struct handoff {
     struct task task;      /* of the pass that runs */
     uint64_t removed;      /* hints, since the last log message */
     struct instant heard_at; /* the pass has begun, or the member has answered it */
+    struct instant paced_until; /* while writes stand in a queue at this node's disk */
     bool awaits_turn;        /* behind the pass for another member of its data centre */
     bool is_late;            /* as a companion: it has not answered a relayed hint in time */
     /* Versions of the map when a pass began: the last that brought the member every hint; and, by

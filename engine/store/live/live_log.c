@@ -47,8 +47,8 @@ void store_hold_log(struct store *store, bool holds) {
     log_writer_hold(store->log, holds);
 }
 
-struct duration store_quickest_sync(const struct store *store) {
-    return store->log->quickest_sync;
+struct duration store_sync_time(const struct store *store) {
+    return store->log->sync_time;
 }
 
 bool store_has_held_log(const struct store *store) {

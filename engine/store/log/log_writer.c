@@ -1,6 +1,7 @@
 #include "engine/store/log/log_writer.h"
 
 #include "engine/base/list.h"
+#include "engine/base/min_max.h"
 #include "engine/store/log/log_batch.h"
 #include "engine/store/log/log_record.h"
 
@@ -134,6 +135,8 @@ static void start_write(struct log_writer *log, struct effects *effects) {
 
 static void start_sync(struct log_writer *log, struct instant now, struct effects *effects) {
     log->sync_began = now;
+    log->sync_bytes = log->bytes_written - log->bytes_before_sync;
+    log->bytes_before_sync = log->bytes_written;
     log->sync_target = log->written;
     log->sync_offset = log->offset;
     log->sync_due = INSTANT_NEVER; /* until something is written that this sync does not cover */
@@ -193,12 +196,25 @@ static void on_written(struct log_writer *log, struct instant now) {
         log->sync_due = instant_after(now, log->interval);
 }
 
+/* If twice the bytes take no longer, the time is not that of the bandwidth. Two syncs can show that
+ * by chance. */
+static void time_sync(struct log_writer *log, struct instant now) {
+    enum { EQUAL_SYNCS = 3 };
+    struct log_equal_syncs *equal = &log->equal_syncs;
+    uint64_t took = duration_between(log->sync_began, now).nanoseconds, bytes = log->sync_bytes;
+    if (max_u64(took, equal->nanoseconds) - min_u64(took, equal->nanoseconds) > took / 8)
+        *equal = (struct log_equal_syncs){0, took, bytes, bytes};
+    equal->least_bytes = min_u64(equal->least_bytes, bytes);
+    equal->most_bytes = max_u64(equal->most_bytes, bytes);
+    bool is_fixed = ++equal->count >= EQUAL_SYNCS && equal->most_bytes >= 2 * equal->least_bytes;
+    if (is_fixed || log->sync_time.nanoseconds == 0 || took < log->sync_time.nanoseconds)
+        log->sync_time.nanoseconds = took;
+}
+
 static void on_synced(struct log_writer *log, struct instant now) {
     if (sync_is_pending(log))
         return;
-    struct duration took = duration_between(log->sync_began, now);
-    if (log->quickest_sync.nanoseconds == 0 || took.nanoseconds < log->quickest_sync.nanoseconds)
-        log->quickest_sync = took;
+    time_sync(log, now);
     log->name_synced = true;
     log->receipt.is_due = log->receipt.is_kept;
     if (!log->receipt.is_due)

@@ -72,7 +72,11 @@ struct log_writer {
     /* Of the interval policy: an interval after the oldest write that no sync covers. */
     struct instant sync_due;
     struct instant sync_began;
-    struct duration quickest_sync; /* 0: none has ended */
+    uint64_t sync_bytes, bytes_before_sync; /* that the last sync covered; `bytes_written` then */
+    struct log_equal_syncs { /* the last ones in a row that have taken equally long */
+        uint64_t count, nanoseconds, least_bytes, most_bytes;
+    } equal_syncs;
+    struct duration sync_time; /* whatever the sync covers; 0: none has ended */
 
     struct log_segment *segments; /* oldest first; the last is the open one */
     uint32_t segment_count, segment_capacity;

@@ -35,13 +35,10 @@ void shedding_note_refusal(struct shedding *shedding, struct duration timeout, s
     shedding->overloaded_until = after_halves(now, timeout, 2);
 }
 
-bool shedding_note_gone(struct shedding *shedding, struct duration waited, struct duration timeout,
-                        struct instant now) {
-    if (waited.nanoseconds <= timeout.nanoseconds / 8 || waited.nanoseconds >= timeout.nanoseconds)
-        return false;
+struct instant shedding_note_gone(struct shedding *shedding, struct duration timeout,
+                                  struct instant now) {
     shedding_note_refusal(shedding, timeout, now);
-    shedding->short_until = after_halves(now, timeout, 32);
-    return true;
+    return shedding->short_until = after_halves(now, timeout, 32);
 }
 
 /* With what a timely request takes, the client has its answer within the timeout. */

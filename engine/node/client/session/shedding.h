@@ -25,9 +25,9 @@ struct shedding {
 void shedding_note_waiter(struct shedding *shedding, struct duration timeout, struct instant now);
 void shedding_note_served(struct shedding *shedding, struct duration timeout, struct instant now);
 void shedding_note_refusal(struct shedding *shedding, struct duration timeout, struct instant now);
-/* A client has left so long after its command had begun to wait. False if that says nothing. */
-bool shedding_note_gone(struct shedding *shedding, struct duration waited, struct duration timeout,
-                        struct instant now);
+/* A client has left after a wait. Returns until when others may be as impatient. */
+struct instant shedding_note_gone(struct shedding *shedding, struct duration timeout,
+                                  struct instant now);
 struct duration shedding_patience(const struct shedding *shedding, struct duration timeout,
                                   struct instant now);
 

@@ -1,6 +1,7 @@
 /* Which lane a command waits for, and which replicas a request does without. */
 #include "engine/base/mark.h"
 #include "engine/node/coordinator/coordinator_internal.h"
+#include "engine/store/store_turns.h"
 
 /* A shorter queue is worth no hints, and is no reason to hold a hedge back. */
 enum { SPARED_FROM = 16 * LANE_UNIT, QUEUED_ABOVE = 4 * LANE_UNIT };
@@ -112,6 +113,7 @@ struct lane *admission_gate(struct node *node, struct bytes key, enum admission_
     const struct quorum *plan =
         route_cache_plan(&node->coordinator->routes, node, keyspace_of(node, key),
                          partition_of_key(node, key), &QUORUMS_OF_KEYSPACE);
+    node->coordinator->credit.sync = store_sync_time(node->store);
     if (plan == NULL)
         return NULL;
     uint32_t usable = route_owners(node, plan, (struct instant){0}) & ~(uint32_t)plan->left_out;

@@ -48,6 +48,13 @@ static void learn(const struct credit *credit, const struct ticket *ticket, uint
                   struct instant now) {
     struct lane *lane = ticket->lane;
     uint64_t load = max_u64(ticket->load, lane->held), cost = ticket->cost;
+    uint64_t sync = credit->sync.nanoseconds;
+    if (took >= sync && sync <= lane->timeout / 3 &&
+        sync > max_u64(2 * lane->least, lane->timeout / 16) && lane->kind != LANE_READ) {
+        set_base(lane, lane->least = sync); /* syncs have become slow, so it starts again */
+        lane->syncs_slowly = true;
+        lane->busy_until = (struct instant){0};
+    }
     if (took > min_u64(2 * lane->base + lane->timeout / 32, lane->threshold))
         lane->busy_until =
             instant_after(now, (struct duration){max_u64(lane->timeout / 2, 2 * lane->threshold)});

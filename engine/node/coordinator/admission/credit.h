@@ -50,7 +50,7 @@ struct lane_path {
 };
 
 struct credit {
-    struct duration timeout;
+    struct duration timeout, sync; /* `sync`: this node's, when a command last had to ask */
     LIST_OF(struct lane *) members[NODE_KEYSPACES_MAX]; /* LANE_KINDS lanes each, or null */
     /* Clients give up early, so queues are kept shorter. */
     struct instant hurried_until[NODE_KEYSPACES_MAX];

@@ -61,9 +61,7 @@ static void clients_that_a_long_line_would_serve_get_it_back(void **state) {
 static void a_client_that_leaves_shortens_the_line_while_refusals_go_on(void **state) {
     (void)state;
     struct shedding shedding = {0};
-    shedding_note_gone(&shedding, duration_of_milliseconds(100), TIMEOUT, at(1000));
-    assert_int_equal(patience(&shedding, 1000), LONG);
-    shedding_note_gone(&shedding, duration_of_milliseconds(1000), TIMEOUT, at(1000));
+    (void)shedding_note_gone(&shedding, TIMEOUT, at(1000));
     assert_int_equal(patience(&shedding, 1000), SHORT);
     serve(&shedding, 50, 1000, 20000, true);
     assert_int_equal(patience(&shedding, 20000), SHORT);
