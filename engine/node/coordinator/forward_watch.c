@@ -25,7 +25,7 @@ static uint64_t usual_time(const struct node *node, uint32_t member) {
     const struct duration *times = node->coordinator->members[member].watch.times;
     uint64_t first = times[0].nanoseconds, second = times[1].nanoseconds;
     if (first == 0)
-        return relay_is_near(node, member) ? 0 : node->config.request_timeout.nanoseconds / 8;
+        return member_is_near(node, member) ? 0 : node->config.request_timeout.nanoseconds / 8;
     uint64_t low = first < second ? first : second, high = first < second ? second : first;
     uint64_t third = times[2].nanoseconds;
     return third < low ? low : third > high ? high : third;

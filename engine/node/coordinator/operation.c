@@ -1,5 +1,7 @@
 #include "engine/node/coordinator/operation.h"
 
+#include "engine/base/text.h"
+#include "engine/node/coordinator/quorum/route.h"
 #include "engine/node/core/core.h"
 
 struct operation_result operation_failure(struct delete_ending ending, enum operation_status status,
@@ -19,4 +21,26 @@ void operation_fail(struct node *node, const struct operation *operation,
 void operation_postpone(struct node *node, const struct operation *again, uint64_t bytes) {
     struct operation_result result = {.status = OPERATION_LARGE, .again = again, .bytes = bytes};
     node->complete(node, again->link, again->tag, &result);
+}
+
+static const char *why_busy(struct node *node, struct busy_cause cause) {
+    bool is_silent = cause.kind == BUSY_SILENT;
+    if (cause.kind == BUSY_STOPPING)
+        return "this node is stopping";
+    if (cause.kind == BUSY_MEMORY)
+        return "this node is short of memory for commands and replies";
+    if (cause.member == MEMBER_NONE)
+        return is_silent ? "the replicas of the key do not answer"
+                         : "the replicas of the key are overloaded";
+    if (is_self(node, cause.member))
+        return is_silent ? "this node's disk does not answer" : "this node is overloaded";
+    struct buffer text = {0};
+    text_append(&text, "node ");
+    buffer_append(&text, node->members[cause.member].name);
+    text_append(&text, is_silent ? " does not answer" : " is overloaded");
+    return route_keep_reason(node, &text);
+}
+
+void operation_turn_away(struct node *node, const struct operation *operation) {
+    operation_fail(node, operation, OPERATION_BUSY, why_busy(node, operation->turned_away));
 }

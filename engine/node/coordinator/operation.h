@@ -175,6 +175,8 @@ struct operation_result operation_failure(struct delete_ending ending, enum oper
                                           const char *reason);
 void operation_fail(struct node *node, const struct operation *operation,
                     enum operation_status status, const char *reason);
+/* Answers -BUSY, with the cause that the operation carries. */
+void operation_turn_away(struct node *node, const struct operation *operation);
 /* The session submits the operation again when it has room for so many bytes. */
 void operation_postpone(struct node *node, const struct operation *again, uint64_t bytes);
 

@@ -3,14 +3,6 @@
 #include "engine/base/mark.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 
-static bool are_near(const struct node *node, uint32_t left, uint32_t right) {
-    return bytes_equal(node->members[left].datacentre, node->members[right].datacentre);
-}
-
-bool relay_is_near(const struct node *node, uint32_t member) {
-    return are_near(node, member, node->self);
-}
-
 /* A relay that is a map behind would leave the next owners out. */
 static bool knows_owners(const struct node *node, uint32_t relay, uint16_t partition) {
     return node->moving.phase != MOVING_FILLING ||
@@ -21,10 +13,10 @@ uint32_t relay_place(const struct node *node, const struct quorum *quorum, uint3
                      uint32_t usable) {
     uint32_t member = quorum->list[place];
     uint32_t relays = usable & ~(uint32_t)quorum->left_out;
-    if (relay_is_near(node, member) || (relays >> place & 1) == 0)
+    if (member_is_near(node, member) || (relays >> place & 1) == 0)
         return place;
     uint32_t first = 0;
-    while ((relays >> first & 1) == 0 || !are_near(node, quorum->list[first], member))
+    while ((relays >> first & 1) == 0 || !members_are_near(node, quorum->list[first], member))
         first++;
     return knows_owners(node, quorum->list[first], quorum->partition) ? first : place;
 }
@@ -37,7 +29,7 @@ void relay_pass_on(struct node *node, uint32_t from, const struct peer_message *
     passed.member = node->member_ids[from];
     for (uint32_t i = 0; i < place->n; i++) {
         uint32_t member = place->list[i];
-        if (!is_self(node, member) && member != from && relay_is_near(node, member) &&
+        if (!is_self(node, member) && member != from && member_is_near(node, member) &&
             !node->members[member].only_coordinates && peer_is_usable(node, member))
             (void)peer_send(node, member, &passed);
     }

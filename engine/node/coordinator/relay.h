@@ -18,8 +18,6 @@ struct node_link;
 struct placement;
 struct quorum;
 
-/* Whether the member is in this node's data centre. */
-bool relay_is_near(const struct node *node, uint32_t member);
 /* Which owner brings a write to the owner in this place of the list: the first usable one in the
  * same data centre. In this node's own data centre, each owner gets the write directly. `usable`
  * has a bit for each place. */

@@ -1,9 +1,7 @@
 /* Gives each operation of a session to the module that carries it out. */
 #include "engine/base/mark.h"
-#include "engine/base/text.h"
 #include "engine/node/admin/admin.h"
 #include "engine/node/coordinator/coordinator.h"
-#include "engine/node/coordinator/quorum/route.h"
 #include "engine/node/core/core.h"
 #include "engine/node/listing/listing.h"
 #include "engine/node/peers/peers.h"
@@ -24,31 +22,13 @@ static const char *why_no_keys(struct node *node, enum operation_kind kind) {
     return refusal;
 }
 
-static const char *why_busy(struct node *node, struct busy_cause cause) {
-    bool is_silent = cause.kind == BUSY_SILENT;
-    if (cause.kind == BUSY_STOPPING)
-        return "this node is stopping";
-    if (cause.kind == BUSY_MEMORY)
-        return "this node is short of memory for commands and replies";
-    if (cause.member == MEMBER_NONE)
-        return is_silent ? "the replicas of the key do not answer"
-                         : "the replicas of the key are overloaded";
-    if (is_self(node, cause.member))
-        return is_silent ? "this node's disk does not answer" : "this node is overloaded";
-    struct buffer text = {0};
-    text_append(&text, "node ");
-    buffer_append(&text, node->members[cause.member].name);
-    text_append(&text, is_silent ? " does not answer" : " is overloaded");
-    return route_keep_reason(node, &text);
-}
-
 void node_submit(struct node *node, const struct operation *operation) {
     if (node->phase != NODE_SERVING && (node->phase != NODE_STOPPING || node->close_began)) {
         operation_fail(node, operation, OPERATION_UNAVAILABLE, "this node is stopping");
         return;
     }
     if (operation->turned_away.kind != BUSY_NOT) {
-        operation_fail(node, operation, OPERATION_BUSY, why_busy(node, operation->turned_away));
+        operation_turn_away(node, operation);
         return;
     }
     const char *refusal =

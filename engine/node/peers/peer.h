@@ -161,6 +161,10 @@ void peer_reply(struct node *node, struct link_id link, struct peer_message *mes
 /* False while a large answer must wait for what the peer has not taken yet. */
 bool peer_takes_large(const struct node *node, struct link_id link);
 
+static inline void peer_note_busy(struct peer *peer, struct instant until) {
+    peer->busy_until = until;
+}
+
 /* A command has to wait for this member alone. Other work for it gives way for a while. */
 static inline void peer_note_wanted(struct peer *peer, struct instant now) {
     peer->wanted_at = now;

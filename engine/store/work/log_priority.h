@@ -11,7 +11,7 @@
 #ifndef DUNLIN_STORE_LOG_PRIORITY_H
 #define DUNLIN_STORE_LOG_PRIORITY_H
 
-#include "engine/store/log/log_writer.h"
+#include "engine/store/log/log.h"
 
 /* The zero value does not pause. */
 struct log_priority {

@@ -1,5 +1,6 @@
 /* Which lane a command waits for, and which replicas a request does without. */
 #include "engine/base/mark.h"
+#include "engine/node/coordinator/admission/update_owner.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 #include "engine/store/store_turns.h"
 
@@ -167,7 +168,7 @@ bool admission_several_are_busy(struct node *node, const struct request *request
     uint32_t busy = (uint32_t)!lane_is_idle(&own[kind], node->now) +
                     (!reads && !lane_is_idle(&own[LANE_FORWARD], node->now));
     for (uint32_t i = 0; i < plan->list_size; i++) {
-        if (!is_self(node, plan->list[i]) && relay_is_near(node, plan->list[i]))
+        if (!is_self(node, plan->list[i]) && member_is_near(node, plan->list[i]))
             busy += lane_is_busy(lane_at(node, plan, i, kind), node->now) ||
                     (!reads && lane_is_busy(lane_at(node, plan, i, LANE_FORWARD), node->now));
     }
