@@ -83,7 +83,7 @@ wiped:
   faults: [{at: 300ms, for: 10ms, kind: disk_wipe, nodes: all}]
   expect: {replies: measured}
 rolled_back:
-  cluster: {store: {sync: always}}
+  cluster: {store: {sync: always}, reconnect_after: 10ms}
   clients: [{name: c}]
   operations: [{at: 100ms, client: c1, put: k1}, {at: 300ms, client: c1, remove: k1}]
   faults: [{at: 200ms, for: 10ms, kind: disk_snapshot, nodes: all},

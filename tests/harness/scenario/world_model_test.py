@@ -38,8 +38,9 @@ def figures(text: str, *words: str) -> dict[str, int]:
 
 class World(unittest.TestCase):
     def test_a_pool_opens_the_connections_that_its_rate_needs(self) -> None:
-        found = figures(FAR + "duration: 1200ms\nclients: [{rate: 8000, start: 1s, mix: {get: 1}}]")
-        self.assertAlmostEqual(found["requests_due"], 1600, delta=160)
+        # The first 100 ms also wait in the nodes, until their credit has doubled to this rate.
+        found = figures(FAR + "duration: 1400ms\nclients: [{rate: 8000, start: 1s, mix: {get: 1}}]")
+        self.assertAlmostEqual(found["requests_due"], 3200, delta=160)
         self.assertLess(found["read_microseconds_p50"], 42_000)
 
     def test_requests_arrive_whatever_the_replies_do(self) -> None:

@@ -50,11 +50,12 @@ static void an_outage_costs_the_requests_that_were_due_in_it(void **state) {
 }
 
 #define POWER_CUT(more)                                                                            \
-    "duration: 4s\ncluster: {keyspace: {dw: 0}}\n"                                                 \
+    "duration: 4s\ncluster: {keyspace: {dw: 0}, reconnect_after: 20ms}\n"                          \
     "clients: [{count: 2, rate: 100, gaps: even, timeout: 20ms, mix: {set: 1}" more "}]\n"         \
     "faults: [{at: 1s, for: 1s, kind: crash, how: power, nodes: all}]\n"
 
-/* A quarter of the requests are due while all nodes are off, for longer than clients wait. */
+/* A quarter of the requests are due while all nodes are off, for longer than clients wait. The
+ * short reconnect_after keeps their wait for newer members from making the outage longer. */
 static void an_outage_costs_the_same_with_any_number_of_connections(void **state) {
     (void)state;
     static const char *const SETUPS[] = {POWER_CUT(""), POWER_CUT(", in_flight: 1"),
