@@ -105,10 +105,11 @@ struct lane *credit_open(struct credit *credit, uint32_t keyspace, uint32_t memb
     struct lane *lanes = memory_allocate(LANE_KINDS * sizeof *lanes);
     for (uint8_t kind = 0; kind < LANE_KINDS; kind++) {
         uint64_t first = kind >= LANE_FORWARD ? LANE_FIRST / 2 : LANE_FIRST;
+        first *= path->is_far ? 8 : kind == LANE_READ && path->is_own ? 4 : 1;
         uint64_t sync = kind == LANE_READ ? 0 : path->sync.nanoseconds;
         uint64_t further = kind == LANE_UPDATE ? 2 : kind == LANE_FORWARD;
         uint64_t base = path->trip.nanoseconds + further * path->longest_trip.nanoseconds + sync;
-        lanes[kind] = (struct lane){.limit = path->is_far ? 8 * first : first,
+        lanes[kind] = (struct lane){.limit = first,
                                     .timeout = credit->timeout.nanoseconds,
                                     .least = max_u64(base, credit->timeout.nanoseconds / 32),
                                     .member = member,

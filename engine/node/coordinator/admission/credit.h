@@ -47,6 +47,7 @@ struct lane_path {
     struct duration trip, sync;
     struct duration longest_trip; /* to any member that the replica may ask */
     bool is_far; /* in another data centre: each doubling takes long, so it begins with more */
+    bool is_own; /* this node: its disk serves 64 reads side by side, so it begins with those */
 };
 
 struct credit {
