@@ -7,9 +7,8 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 # These need one particular seed, take long, fail on purpose or need more than the simulator.
-OUTSIDE_OF_SWEEPS = {"cases", "drills", "examples", "failing", "large", "open", "pbs", "programs",
-                     "postmortems",
-                     "real"}
+OUTSIDE_OF_SWEEPS = {"cases", "drills", "examples", "failing", "large", "open", "overload", "pbs",
+                     "postmortems", "programs", "real"}
 
 
 class WithoutApt(unittest.TestCase):

@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/wait.h>
+#include <time.h>
 
 #include <cmocka.h>
 
@@ -72,6 +73,12 @@ static void a_node_that_stops_refuses_connections_so_that_clients_go_elsewhere(v
     assert_int_equal(kill(cluster.processes[0], SIGTERM), 0);
     cluster_await_note(&cluster, 0, "info: stops");
     redisContext *client = redisConnect("127.0.0.1", cluster.port);
+    /* The node logs the stop a moment before it closes its listener. */
+    for (int tries = 0; client->err == 0 && tries < 100; tries++) {
+        redisFree(client);
+        nanosleep(&(struct timespec){.tv_nsec = 2000000}, NULL);
+        client = redisConnect("127.0.0.1", cluster.port);
+    }
     assert_string_equal(client->errstr, "Connection refused");
     assert_int_equal(waitpid(cluster.processes[0], NULL, WNOHANG), 0);
     redisFree(client);

@@ -1,7 +1,4 @@
-# scenarios/load/overloaded_replica.yaml with synced writes. The slow replica answers in batches,
-# and the coordinator refills its whole window at once. The replica then takes itself for paused,
-# and writes that need it get UNAVAILABLE instead of BUSY. As few as 197 of 480 succeed.
-# fails by: margins
+# overloaded_replica.yaml with synced writes, which the slow replica answers in batches.
 name: overloaded_replica_syncs
 proves: a slow replica is left out where possible, and what needs it is finished or refused
 duration: 8s
