@@ -16,7 +16,8 @@ static bool is_known(const struct client_setup *setup, uint32_t place) {
            node_set_has(history->nodes_opened, setup->nodes[place]);
 }
 
-static int rank_of(const struct client_setup *setup, const struct node_wish *wish, uint32_t place) {
+static inline int rank_of(const struct client_setup *setup, const struct node_wish *wish,
+                          uint32_t place) {
     return 8 * is_known(setup, place) + 4 * !node_set_has(wish->tried, place) +
            2 * !node_set_has(wish->silent, place) + is_near(setup, place);
 }

@@ -1,6 +1,7 @@
 #include "harness/clients/reply_reader.h"
 
 #include "engine/base/text.h"
+#include "engine/redis/resp.h"
 
 enum { LINE_MAX_BYTES = 4096 };
 
@@ -97,16 +98,9 @@ enum reply_state reply_is_complete(struct bytes bytes, size_t *size) {
 }
 
 void reply_put_command(struct buffer *to, const struct bytes *words, uint32_t count) {
-    text_append(to, "*");
-    text_append_u64(to, count);
-    text_append(to, "\r\n");
-    for (uint32_t i = 0; i < count; i++) {
-        text_append(to, "$");
-        text_append_u64(to, words[i].size);
-        text_append(to, "\r\n");
-        buffer_append(to, words[i]);
-        text_append(to, "\r\n");
-    }
+    resp_put_array(to, count);
+    for (uint32_t i = 0; i < count; i++)
+        resp_put_bulk(to, words[i]);
 }
 
 void reply_put_select(struct buffer *to, uint8_t database) {

@@ -44,10 +44,24 @@ static void raise_base(struct lane *lane, uint64_t took) {
         set_base(lane, lane->base + (most - lane->base) / 8);
 }
 
+__attribute__((noinline)) static void adapt_limit(const struct credit *credit, struct lane *lane,
+                                                  uint64_t cost, uint64_t took,
+                                                  struct instant now) {
+    lane->is_hurried = instant_before(now, credit->hurried_until[lane->keyspace]);
+    set_base(lane, lane->is_hurried ? lane->least : lane->base);
+    lane->limit += min_u64(cost, lane->limit) * LANE_UNIT / lane->limit;
+    uint64_t needed = took >= lane->timeout ? 2 * took : took; /* it might have taken far longer */
+    if (took <= lane->threshold)
+        grow(lane, cost, took, now);
+    else
+        lane_cut(lane, cost * (PARTS - lane->threshold * PARTS / needed) / PARTS);
+    raise_base(lane, took);
+}
+
 static void learn(const struct credit *credit, const struct ticket *ticket, uint64_t took,
                   struct instant now) {
     struct lane *lane = ticket->lane;
-    uint64_t load = max_u64(ticket->load, lane->held), cost = ticket->cost;
+    uint64_t load = max_u64(ticket->load, lane->held);
     uint64_t sync = credit->sync.nanoseconds;
     if (took >= sync && sync <= lane->timeout / 3 &&
         sync > max_u64(2 * lane->least, lane->timeout / 16) && lane->kind != LANE_READ) {
@@ -60,17 +74,8 @@ static void learn(const struct credit *credit, const struct ticket *ticket, uint
             instant_after(now, (struct duration){max_u64(lane->timeout / 2, 2 * lane->threshold)});
     if (took > lane->threshold)
         lane->limit = min_u64(lane->limit, max_u64(2 * load, LANE_FIRST));
-    if ((is_starting(lane) ? 4 : 2) * load < lane->limit)
-        return; /* the limit has played no part */
-    lane->is_hurried = instant_before(now, credit->hurried_until[lane->keyspace]);
-    set_base(lane, lane->is_hurried ? lane->least : lane->base);
-    lane->limit += min_u64(cost, lane->limit) * LANE_UNIT / lane->limit;
-    uint64_t needed = took >= lane->timeout ? 2 * took : took; /* it might have taken far longer */
-    if (took <= lane->threshold)
-        grow(lane, cost, took, now);
-    else
-        lane_cut(lane, cost * (PARTS - lane->threshold * PARTS / needed) / PARTS);
-    raise_base(lane, took);
+    if ((is_starting(lane) ? 4 : 2) * load >= lane->limit) /* else the limit has played no part */
+        adapt_limit(credit, lane, ticket->cost, took, now);
 }
 
 void credit_deinit(struct credit *credit) {
@@ -129,15 +134,6 @@ static void set_held(struct credit *credit, struct lane *lane, uint64_t held) {
     credit->full = lane->is_full ? credit->full + 1 : credit->full - 1;
 }
 
-struct ticket *credit_find(const struct credit_tickets *tickets, uint32_t member,
-                           enum lane_kind kind) {
-    for (uint32_t i = 0; i < tickets->count; i++) {
-        if (tickets->items[i].lane->member == member && tickets->items[i].lane->kind == kind)
-            return &tickets->items[i];
-    }
-    return NULL;
-}
-
 /* A question without an answer teaches something only when it is late already, and one that ends in
  * the step that began it has stood in no queue. */
 static void settle(struct credit *credit, const struct ticket *ticket, bool is_answered,
@@ -160,11 +156,14 @@ static void settle(struct credit *credit, const struct ticket *ticket, bool is_a
 void credit_take(struct credit *credit, struct credit_tickets *tickets, struct lane *lane,
                  uint64_t bytes, uint64_t number, struct instant now) {
     struct ticket *ticket = credit_find(tickets, lane->member, lane->kind);
-    if (ticket != NULL)
-        settle(credit, ticket, false, now);
-    else
+    uint64_t reserved = 0;
+    if (ticket == NULL)
         ticket = LIST_ADD(tickets);
-    set_held(credit, lane, lane->held + LANE_UNIT + bytes);
+    else if (ticket->number == 0 && ticket->lane == lane)
+        reserved = ticket->cost;
+    else
+        settle(credit, ticket, false, now);
+    set_held(credit, lane, lane->held - reserved + LANE_UNIT + bytes);
     *ticket = (struct ticket){lane, number, LANE_UNIT + bytes, lane->held, now};
     if (number == 0)
         return;

@@ -80,11 +80,18 @@ struct lane *credit_open(struct credit *credit, uint32_t keyspace, uint32_t memb
 /* Takes credit, also from a full lane. It replaces an earlier ticket of that member and kind. */
 void credit_take(struct credit *credit, struct credit_tickets *tickets, struct lane *lane,
                  uint64_t bytes, uint64_t number, struct instant now);
-/* Null if there is none, which credit_return() takes too. */
-struct ticket *credit_find(const struct credit_tickets *tickets, uint32_t member,
-                           enum lane_kind kind);
 void credit_return(struct credit *credit, struct credit_tickets *tickets, struct ticket *ticket,
                    bool is_answered, struct instant now);
+
+/* Null if there is none, which credit_return() takes too. */
+static inline struct ticket *credit_find(const struct credit_tickets *tickets, uint32_t member,
+                                         enum lane_kind kind) {
+    for (uint32_t i = 0; i < tickets->count; i++) {
+        if (tickets->items[i].lane->member == member && tickets->items[i].lane->kind == kind)
+            return &tickets->items[i];
+    }
+    return NULL;
+}
 
 /* Before credit_return(), if the replica has refused the question, or it was late. */
 static inline void lane_cut(struct lane *lane, uint64_t bytes) {
