@@ -58,8 +58,8 @@ __attribute__((noinline)) static void adapt_limit(const struct credit *credit, s
     raise_base(lane, took);
 }
 
-static void learn(const struct credit *credit, const struct ticket *ticket, uint64_t took,
-                  struct instant now) {
+static inline void learn(const struct credit *credit, const struct ticket *ticket, uint64_t took,
+                         struct instant now) {
     struct lane *lane = ticket->lane;
     uint64_t load = max_u64(ticket->load, lane->held);
     uint64_t sync = credit->sync.nanoseconds;
@@ -136,8 +136,8 @@ static void set_held(struct credit *credit, struct lane *lane, uint64_t held) {
 
 /* A question without an answer teaches something only when it is late already, and one that ends in
  * the step that began it has stood in no queue. */
-static void settle(struct credit *credit, const struct ticket *ticket, bool is_answered,
-                   struct instant now) {
+static inline void settle(struct credit *credit, const struct ticket *ticket, bool is_answered,
+                          struct instant now) {
     struct lane *lane = ticket->lane;
     if (ticket->number != 0) {
         uint64_t took = duration_between(ticket->asked_at, now).nanoseconds;
