@@ -54,7 +54,7 @@ class ManyNodes(ClusterTest):
         page = status()
         self.assertLess(len(page.splitlines()), 64, page)
         self.assertRegex(page, r"\d+ more down: n\d+ ")
-        self.assertEqual(len(re.findall(r"^n\d+ +(up|down) ", status("--all"), re.M)), NODES)
+        self.assertEqual(len(re.findall(r"^n\d+ .*\b(up|down) ", status("--all"), re.M)), NODES)
 
         plan = self.dunlin("cluster", "plan", *at)
         self.assertLess(len(plan.splitlines()), 64, plan)
