@@ -175,11 +175,15 @@ bool admission_several_are_busy(struct node *node, const struct request *request
     return busy >= 2 || (request->phase == REQUEST_ANSWERED && node->figures.clients_waiting > 0);
 }
 
+bool admission_own_writes_queue(struct node *node, const struct keyspace *keyspace) {
+    return lane_is_busy(&admission_lanes(node, keyspace, node->self)[LANE_WRITE], node->now);
+}
+
 /* The other disks have the same load, so it is no surprise that they are late too. */
 static bool own_disk_is_late(struct node *node, const struct request *request) {
-    const struct lane *own = admission_lanes(node, request->round.quorum.keyspace, node->self);
-    return request->round.kind == ROUND_WRITE && (request->round.own_sync == OWN_SYNC_AWAITED ||
-                                                  lane_is_busy(&own[LANE_WRITE], node->now));
+    return request->round.kind == ROUND_WRITE &&
+           (request->round.own_sync == OWN_SYNC_AWAITED ||
+            admission_own_writes_queue(node, request->round.quorum.keyspace));
 }
 
 bool admission_awaits_queues(struct node *node, const struct request *request) {
