@@ -26,7 +26,8 @@ expect: {figures: [{figure: restarts, at_most: 0}]}
 DIVERGES = """name: diverges
 duration: 1s
 converge_within: 2s
-cluster: {keyspace: {sloppy: false}, anti_entropy_interval: 0, read_repair: false}
+cluster: {handoff_interval: 0, keyspace: {sloppy: false}, anti_entropy_interval: 0,
+          read_repair: false}
 clients: [{name: a}]
 operations: [{at: 500ms, client: a1, node: n1, set: k1}]
 faults: [{at: 100ms, kind: crash, nodes: n2}]
