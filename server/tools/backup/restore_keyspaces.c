@@ -152,3 +152,36 @@ bool restore_keyspaces(const struct backup_options *options, const struct map_co
     change_client_close(&client);
     return is_done;
 }
+
+static void warn_if_elsewhere(const struct keyspace_config *saved,
+                              const struct keyspace_config *own) {
+    if (saved->centres.count == 0 || (own->centres.count > 0 && !spreads_further(saved, own)))
+        return;
+    struct buffer text = {0};
+    text_append_quoted(&text, saved->name, MAP_TEXT_MAX);
+    text_append(&text, " can now be stored outside its data centres, by the cluster's keyspace ");
+    text_append_quoted(&text, own->name, MAP_TEXT_MAX);
+    (void)transfer_say("warning: what the backup has in keyspace %.*s", (int)text.size,
+                       (const char *)text.data);
+    buffer_deinit(&text);
+}
+
+/* A map that cannot be read stops no restore. */
+void restore_warn_of_other_centres(const struct backup_options *options,
+                                   const struct map_contents *saved) {
+    struct change_client client = {.access = &options->common.access};
+    const struct map_contents *map =
+        change_client_read(&client) ? cluster_map_contents(client.map) : NULL;
+    for (uint32_t i = 0; map != NULL && i < saved->keyspace_count; i++) {
+        const struct keyspace_config *one = &saved->keyspaces[i];
+        const struct keyspace_config *outer = keyspace_at(map, keyspace_scope(one));
+        warn_if_elsewhere(one, outer);
+        uint32_t count;
+        const struct keyspace_config *all = map_target_keyspaces(map, &count);
+        for (const struct keyspace_config *own = all; own < all + count; own++) {
+            if (own != outer && keyspace_compare(keyspace_at(saved, keyspace_scope(own)), one) == 0)
+                warn_if_elsewhere(one, own);
+        }
+    }
+    change_client_close(&client);
+}

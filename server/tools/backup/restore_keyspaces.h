@@ -11,5 +11,8 @@
 /* Waits until the change is complete. False after a message. */
 MUST_USE bool restore_keyspaces(const struct backup_options *options,
                                 const struct map_contents *saved);
+/* Names each keyspace of the backup whose keys the cluster may store in other data centres. */
+void restore_warn_of_other_centres(const struct backup_options *options,
+                                   const struct map_contents *saved);
 
 #endif

@@ -2,6 +2,7 @@
 """Keyspaces in different data centres on real nodes, with the tools that must know who has what."""
 import json
 import os
+import re
 import shutil
 import tempfile
 import unittest
@@ -75,12 +76,24 @@ class RegionalKeyspaces(BackupTest):
         restored, imported = self.start(4, SHARED), self.start(4, REGIONAL)
         self.assertIn("eastern in data centres that the backup does not name",
                       self.restore(restored, code=1))
-        self.restore(restored, "--weaken-keyspaces")
+        self.assertNotIn("outside", self.restore(restored, "--weaken-keyspaces"))
         self.expect_regional(restored)
         western = ask(restored.port, "CLUSTER", "KEYSPACES")[1]
         self.assertEqual((western[1], western[-1][-2:]), (b"western", [b"home", b"west"]))
         self.dunlin("import", f"{self.directory}/keys", "--address", imported.address)
         self.expect_regional(imported)
+
+    def test_a_restore_names_the_keyspaces_that_take_its_keys_elsewhere(self):
+        old = self.start(4, REGIONAL)
+        self.fill(old, b"e:")
+        self.create(old)
+        old.kill()
+        new = self.start(4, SHARED + """  - {name: eastern, prefix: 'e:', n: {east: 2}}
+  - {name: inner, prefix: 'e:1', n: {west: 2}}
+""")
+        said = self.restore(new, "--keep-keyspaces")
+        self.assertEqual(re.findall(r"(\w+) can now be stored outside.* (\w+)$", said, re.M),
+                         [("eastern", "inner"), ("western", "default")])
 
     def test_a_keyspace_changes_its_data_centre_and_a_lost_disk_is_refilled(self):
         cluster = self.start(4, REGIONAL)
