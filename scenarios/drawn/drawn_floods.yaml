@@ -8,7 +8,7 @@ converge_within: 600s
   one_of:
     - {disk: {bandwidth: {between: 100KiB..200KiB}}}
     - {network: {link: {bandwidth: {between: 64KiB..128KiB}}}}
-    - {disk: {bandwidth: {between: 100KiB..200KiB}, sync_latency: {between: 5ms..50ms}}}
+    - {disk: {bandwidth: {between: 100KiB..200KiB}, sync_latency: {low: {between: 5ms..50ms}}}}
 cluster:
   nodes: {one_of: [3, 4, 6, 9, 12, 18], weights: [3, 2, 3, 1, 1, 1]}
   partitions: 128

@@ -15,7 +15,8 @@ def restarts(count, milliseconds, node="n1"):
 
 
 STORE = "{sync: always, memtable: 8KiB, log_segment: 16KiB, log_allocate: false}"  # starts quickly
-ALONE = f"{{nodes: 1, keyspace: {{n: 1, r: 1, w: 1}}, partitions: 1, store: {STORE}}}"
+ALONE = ("{nodes: 1, keyspace: {n: 1, r: 1, w: 1}, partitions: 1, "
+         f"reconnect_after: 10ms, store: {STORE}}}")  # each life first waits for reconnect_after
 LOAD = "count: 1, keys: 1, context: last, mix: {read: 1, put: 1}"
 REWRITTEN = f"""\
 name: rewritten_in_each_life
