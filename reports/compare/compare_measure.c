@@ -96,7 +96,9 @@ static bool simulate(void *context, uint64_t job, struct child *child) {
     struct latencies latencies = {0};
     struct run_result result;
     enum oracle_mode *modes = scenario->expect.modes;
-    bool needs_metrics = compare->metric_count + scenario->expect.limit_count > 0;
+    /* Only the oracles can count a write that a fault destroys, and a later one covers. */
+    bool needs_metrics =
+        compare->metric_count + scenario->expect.limit_count + scenario->fault_count > 0;
     probes_relax_oracles(scenario, needs_metrics ? ORACLE_MEASURED : ORACLE_OFF);
     modes[ORACLE_OBJECTIVES] = modes[ORACLE_FIGURES] = modes[ORACLE_ACTIVITY] = ORACLE_CHECKED;
     child_progress(child)->total = scenario->duration.nanoseconds;
