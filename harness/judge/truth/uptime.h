@@ -61,6 +61,7 @@ struct node_uptime {
      * since its disk was empty, it has had its floor and all partitions long enough to remember. */
     uint64_t doubted_at;
     uint64_t unholed_since; /* Since then, no hole or broken log has kept the node from voting. */
+    uint64_t lacked_unsynced_at; /* It last compared for writes that a power loss has taken. */
     uint64_t hole_changes, holes_changed_at; /* the node's own count, and when that last grew */
     bool has_settled;
     uint32_t starts; /* of its process */

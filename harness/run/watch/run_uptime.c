@@ -138,6 +138,8 @@ void run_watch_uptime(struct run *run, const struct watched_step *step) {
         replica_loss(node)->doubts_log && may_still_compare(run, node) &&
         (run->history->power_lost_at[host] != 0 || truth_data_lost_at(run->history, host) != 0);
     note_state(&record->unholed_since, !has_hole && !doubts_log, now);
+    if (doubts_log && replica_loss(node)->lacks_unsynced)
+        record->lacked_unsynced_at = now;
     if (has_hole && injector_awaits_volume(run->injector))
         record->doubted_at = now;
     uint64_t changes = 2 * replica_holes(node)->changes + doubts_log;
