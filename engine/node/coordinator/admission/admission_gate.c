@@ -4,8 +4,8 @@
 #include "engine/node/coordinator/coordinator_internal.h"
 #include "engine/store/store_turns.h"
 
-/* A shorter queue is worth no hints, and is no reason to hold a hedge back. */
-enum { SPARED_FROM = 16 * LANE_UNIT, QUEUED_ABOVE = 4 * LANE_UNIT };
+/* A shorter queue is worth no hints. */
+enum { SPARED_FROM = 16 * LANE_UNIT };
 
 static struct lane *lane_at(struct node *node, const struct quorum *plan, uint32_t place,
                             enum lane_kind kind) {
@@ -196,7 +196,7 @@ bool admission_awaits_queues(struct node *node, const struct request *request) {
             (ticket->lane->kind == LANE_READ) != (request->round.kind == ROUND_READ))
             continue;
         struct instant heard = node->coordinator->members[ticket->lane->member].watch.heard_at;
-        bool has_queue = ticket->load > QUEUED_ABOVE || node->figures.clients_waiting > 0;
+        bool has_queue = ticket->load > LANE_QUEUED_ABOVE || node->figures.clients_waiting > 0;
         if (!has_queue ||
             instant_reached(node->now, instant_after(heard, node->config.hedge_after)))
             return false;

@@ -25,6 +25,8 @@ enum lane_kind { LANE_READ, LANE_WRITE, LANE_FORWARD, LANE_UPDATE, LANE_KINDS };
 
 /* Credit counts bytes. A request costs one unit, and the bytes of its value. */
 enum { LANE_UNIT = 4096, LANE_FLOOR = 2 * LANE_UNIT, LANE_FIRST = 16 * LANE_UNIT };
+/* So few requests are no reason to hold a hedge back, or to refuse a late update. */
+enum { LANE_QUEUED_ABOVE = 4 * LANE_UNIT };
 
 struct lane {
     uint64_t limit, held, asked;       /* `asked` is the part of `held` that awaits an answer */
