@@ -158,6 +158,8 @@ static void spell(struct command_line *command, const struct real *real,
         command_add(command, "%s", real->nodes[order->node].name);
     if (order->kind == MAP_WEIGHT)
         command_add(command, "%u", order->weight);
+    if (order->kind == MAP_GIVE_UP)
+        command_add(command, "--accept-loss");
     if (order->kind == MAP_PLACE)
         command_add(command, "--rack=%s", order->rack);
     command_add(command, "--now");

@@ -123,7 +123,7 @@ class Operator:
         new = [self.join("c") for _ in lost]
         for name in lost:
             self.run(f"cluster give-up {name} $A")
-        self.run("cluster commit --wait $A")
+        self.run("cluster commit --accept-loss --wait $A")
         self.machines.members += new
         for name in lost:
             self.machines.lose_disk(name)

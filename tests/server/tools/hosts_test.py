@@ -98,7 +98,7 @@ class Running(MachinesTest):
         self.servers.kill(*large)
         self.assertIn("more than half", self.cluster_says("remove --by-host h4 --now", 1))
         self.cluster_says("give-up h4-1 --now")
-        self.cluster_says("give-up --by-host h4 --now --wait")
+        self.cluster_says("give-up --by-host h4 --now --accept-loss --wait")
         self.assertIn("3 of 3 nodes serve", self.cluster_says("health --wait 2m"))
         self.rewrite(b"1", b"2")
 

@@ -66,7 +66,9 @@ class LostKeysTest(ClusterTest):
         self.wait_for_operator(state=3)
         self.nodes.wait()
         self.nodes.stop("n2")
-        self.dunlin("cluster", "give-up", "n2", "--now", "--wait", *self.at)
+        self.assertIn("Keyspace all may lose writes",
+                      self.dunlin("cluster", "give-up", "n2", "--now", *self.at, code=1))
+        self.dunlin("cluster", "give-up", "n2", "--now", "--accept-loss", "--wait", *self.at)
         self.assert_given_up()
 
 

@@ -67,6 +67,19 @@ class LostRegionTest(ClusterTest):
         self.assertEqual(ask(self.west, "INCR", "own:counter"), 2)
         wait_until(lambda: ask(self.west, "SET", "cache:page", "new"), "the cache takes writes")
 
+    def test_nodes_that_are_given_up_in_a_plan_take_no_quorum_along_unasked(self):
+        self.begin(SETTINGS)
+        self.nodes.stop(*WEST)
+        at = "--address", self.nodes.address
+        self.dunlin("cluster", "keyspace", "default", "n=east:3", *at)
+        self.dunlin("cluster", "keyspace", "cas", "n=east:3", *at)
+        self.dunlin("cluster", "keyspace", "orders", "n=east:3", *at)
+        for name in WEST:
+            self.dunlin("cluster", "give-up", name, *at)
+        shown = self.dunlin("cluster", "commit", *at, code=1)
+        self.assertEqual(("Keyspace default" in shown, "Keyspace cas" in shown), (True, False))
+        self.dunlin("cluster", "commit", "--accept-loss", "--wait", *at)
+
     def test_a_minority_takes_no_lock_along(self):
         self.begin(SETTINGS)
         self.nodes.stop(*WEST)

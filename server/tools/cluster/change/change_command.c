@@ -171,8 +171,9 @@ static struct operands read_options(struct change_options *options, const struct
                               "the last resort, when most nodes or their disks are lost for good: "
                               "gives these up at once, lets new disks vote, and drops the plan. "
                               "All other nodes must answer. What only the lost ones had is lost")),
-        option_of("give-up", option_flag("--accept-loss", &options->accepts_loss,
-                                         "with --force: goes on although writes may be lost")),
+        option_of("give-up commit",
+                  option_flag("--accept-loss", &options->accepts_loss,
+                              "gives nodes up although writes may be lost with them")),
         option_of("give-up",
                   option_text("--move-to NAME", &options->heir,
                               "with --force: the data centre for keyspaces that have no other one "
@@ -294,8 +295,8 @@ int run_cluster_change(int argc, char **argv) {
         return options_refuse("--by-host does not go with --peers, --clients, --weight, --host or "
                               "--force");
     if (command->kind == MAP_GIVE_UP && !options.forces &&
-        (options.accepts_loss || options.heir != NULL || request->datacentre != NULL))
-        return options_refuse("--datacentre, --move-to and --accept-loss need --force");
+        (options.heir != NULL || request->datacentre != NULL))
+        return options_refuse("--datacentre and --move-to need --force");
     options.now |= options.forces;
     return run(&options, command, operands.items, words);
 }

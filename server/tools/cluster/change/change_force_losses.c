@@ -9,6 +9,8 @@
 struct outlook {
     const struct map_contents *map;
     const struct map_fate *fates;
+    FILE *file;
+    bool has_view;
     struct cluster_view view;
     uint32_t nodes[MAP_MEMBERS_MAX]; /* for each member, its number in the view */
 };
@@ -30,6 +32,8 @@ static enum forced_copy copy_of(const struct outlook *outlook, const uint8_t *ho
     uint32_t node = outlook->nodes[member];
     if (outlook->fates[member].is_lost || outlook->map->members[member].standing == STANDING_LOST)
         return FORCED_COPY_IS_GIVEN_UP;
+    if (!outlook->has_view)
+        return FORCED_COPY_IS_WHOLE;
     bool lacks_data =
         node == outlook->view.node_count || copies->members[node].lacks_floor ||
         (*copies_lack(copies, partition, node) & COPY_NOT_HELD) != 0 ||
@@ -39,7 +43,8 @@ static enum forced_copy copy_of(const struct outlook *outlook, const uint8_t *ho
 
 static uint32_t count_partitions(const struct outlook *outlook,
                                  const struct keyspace_config *keyspace) {
-    const uint8_t *holes = copies_holes_of(&outlook->view.copies, keyspace_scope(keyspace));
+    const uint8_t *holes =
+        outlook->has_view ? copies_holes_of(&outlook->view.copies, keyspace_scope(keyspace)) : NULL;
     enum forced_copy copies[MAP_MEMBERS_MAX];
     uint32_t count = 0;
     for (uint32_t partition = 0; partition < outlook->map->partition_count; partition++) {
@@ -53,26 +58,38 @@ static uint32_t count_partitions(const struct outlook *outlook,
 static bool show_keyspace(const struct outlook *outlook, const struct keyspace_config *keyspace) {
     uint32_t count = count_partitions(outlook, keyspace);
     if (count > 0)
-        (void)printf("Keyspace %.*s may lose writes to up to %.3g %% of its keys.%s\n",
-                     (int)keyspace->name.size, (const char *)keyspace->name.data,
-                     100.0 * count / outlook->map->partition_count,
-                     keyspace->linearizable ? " A lock can be granted again." : "");
+        (void)fprintf(outlook->file,
+                      "Keyspace %.*s may lose writes to up to %.3g %% of its keys.%s\n",
+                      (int)keyspace->name.size, (const char *)keyspace->name.data,
+                      100.0 * count / outlook->map->partition_count,
+                      keyspace->linearizable ? " A lock can be granted again." : "");
     return count > 0;
+}
+
+static bool show_keyspaces(const struct outlook *outlook) {
+    bool may_lose = false;
+    for (uint32_t i = 0; i < outlook->map->keyspace_count; i++)
+        may_lose |= show_keyspace(outlook, &outlook->map->keyspaces[i]);
+    (void)fflush(outlook->file);
+    return may_lose;
+}
+
+bool change_force_losses_show_quorums(const struct map_contents *map,
+                                      const struct map_fate *fates) {
+    return show_keyspaces(&(struct outlook){.map = map, .fates = fates, .file = stderr});
 }
 
 bool change_force_losses_show(const struct cluster_access *access, const struct map_contents *map,
                               const struct map_fate *fates, bool *may_lose,
                               struct buffer *problem) {
-    struct outlook outlook = {.map = map, .fates = fates};
+    struct outlook outlook = {.map = map, .fates = fates, .file = stdout, .has_view = true};
     cluster_view_take(&outlook.view, access->addresses, access->count);
     bool can_tell = outlook.view.state != CLUSTER_UNREACHABLE &&
                     outlook.view.partition_count == map->partition_count;
     *may_lose = false;
     if (can_tell) {
         find_nodes(&outlook);
-        for (uint32_t i = 0; i < map->keyspace_count; i++)
-            *may_lose |= show_keyspace(&outlook, &map->keyspaces[i]);
-        (void)fflush(stdout);
+        *may_lose = show_keyspaces(&outlook);
     } else {
         text_append(problem, "nothing is forced, because the nodes do not say what they have: ");
         text_append(problem, outlook.view.problem);

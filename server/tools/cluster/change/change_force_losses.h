@@ -1,4 +1,4 @@
-/* change_force_losses: shows what a forced map would lose, before it is proposed.
+/* change_force_losses: shows what giving members up would lose, before the map is proposed.
  *
  *     if (!change_force_losses_show(access, map, fates, &may_lose, &problem)) ...
  */
@@ -13,5 +13,9 @@
 MUST_USE bool change_force_losses_show(const struct cluster_access *access,
                                        const struct map_contents *map, const struct map_fate *fates,
                                        bool *may_lose, struct buffer *problem);
+/* Asks nobody, and names on standard error the keyspaces of which the given-up members alone make
+ * a write quorum. True if there is one. */
+MUST_USE bool change_force_losses_show_quorums(const struct map_contents *map,
+                                               const struct map_fate *fates);
 
 #endif

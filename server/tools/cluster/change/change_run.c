@@ -8,6 +8,7 @@
 #include "server/subcommand.h"
 #include "server/text/quoting.h"
 #include "server/tools/cluster/change/change_blockers.h"
+#include "server/tools/cluster/change/change_force_losses.h"
 #include "server/tools/cluster/change/change_give_up.h"
 #include "server/tools/cluster/change/change_host.h"
 #include "server/tools/cluster/change/change_print.h"
@@ -156,6 +157,26 @@ static bool refuses_plan(const struct change_options *options) {
     return false;
 }
 
+/* Nodes that are given up one by one can take a whole quorum along, as a forced map can. */
+static bool refuses_loss(const struct change_options *options) {
+    const struct map_contents *map = cluster_map_contents(options->client.map);
+    struct map_fate fates[MAP_MEMBERS_MAX] = {0};
+    bool gives_up = false;
+    for (uint32_t i = 0; i < map->staged_count; i++) {
+        uint16_t member = map->staged[i].kind != MAP_GIVE_UP
+                              ? MAP_MEMBER_NONE
+                              : cluster_map_find(options->client.map, hash64(map->staged[i].name));
+        if (member != MAP_MEMBER_NONE)
+            gives_up = fates[member].is_lost = true;
+    }
+    if (!gives_up || !change_force_losses_show_quorums(map, fates) || options->accepts_loss)
+        return false;
+    fputs("dunlin: nobody is given up. Bring a lost node back with its disk and run `dunlin "
+          "cluster cancel`, or run `dunlin cluster commit --accept-loss`\n",
+          stderr);
+    return true;
+}
+
 static bool any_leaves(const struct map_contents *map) {
     for (uint32_t i = 0; i < map->member_count; i++) {
         if (map->members[i].standing == STANDING_LEAVING)
@@ -187,7 +208,7 @@ static int commit_again(struct change_options *options) {
 int change_run_commit(struct change_options *options) {
     if (cluster_map_contents(options->client.map)->staged_count == 0)
         return commit_again(options);
-    if (refuses_plan(options))
+    if (refuses_plan(options) || refuses_loss(options))
         return EXIT_FAILED;
     if (!show(options, change_print_plan) || !commit(options))
         return fail(options);
