@@ -175,7 +175,8 @@ class GrownClusterTest(ClusterTest):
         nodes.start()
         for name in "n2", "n3":
             nodes.launch(name, "--join", nodes.address)
-            wait_until(lambda: name in self.dunlin("cluster", "plan", *at), f"{name} is planned")
+            wait_until(lambda: f"add {name}:" in self.dunlin("cluster", "plan", *at),
+                       f"{name} is planned")
         self.dunlin("cluster", "commit", "--wait", *at)
         self.dunlin("cluster", "health", "--wait", "60s", *at)
         self.assertEqual(ask(nodes.port, "SET", "cas:lock", "first", "NX"), b"OK")
@@ -187,5 +188,7 @@ class GrownClusterTest(ClusterTest):
         wait_until(lambda: replies.append(ask(nodes.port, "SET", "cas:lock", "second", "NX")) or
                    replies, "n1 answers")
         self.assertEqual(replies, [None])
+
+
 if __name__ == "__main__":
     unittest.main()
