@@ -40,7 +40,7 @@ static bool is_quorum(struct tally tally, const struct keyspace_config *keyspace
 bool forced_loss_is_possible(const struct map_contents *map, const struct keyspace_config *keyspace,
                              uint32_t partition, const enum forced_copy *copies) {
     struct map_owners replicas = map_owners_of(&map->partitions[partition].owners, keyspace);
-bool gives_up_any = false, has_local_quorum = false;
+    bool gives_up_any = false, has_local_quorum = false;
     for (uint32_t i = 0; i < replicas.count; i++) {
         gives_up_any |= copies[replicas.members[i]] == FORCED_COPY_IS_GIVEN_UP;
         struct tally there =

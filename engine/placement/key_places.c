@@ -77,12 +77,12 @@ static uint8_t first_class(const struct keyspace_config *keyspaces, uint32_t cou
         else
             earlier += first == i && places < key_places(keyspace);
     }
-    uint8_t key_class = 0;
+    uint32_t key_class = 0;
     for (; key_class < KEYSPACE_CLASSES_MAX; key_class++) {
         if ((used >> key_class & 1) == 0 && earlier-- == 0)
             break;
     }
-    return key_class;
+    return (uint8_t)key_class;
 }
 
 void key_places_found(struct keyspace_config *keyspaces, uint32_t count) {

@@ -13,7 +13,7 @@
     X(COPIES_DESTROYED, copies_destroyed,                                                          \
       "can be lost only if all W nodes that acknowledged it lose their copy")                      \
     X(POWER_LOSS, power_loss, "If all W nodes lose power together")                                \
-    X(FAULTY_NODE, faulty_node, "no member that remembers its later writes")                 \
+    X(FAULTY_NODE, faulty_node, "no member that remembers its later writes")                       \
     X(READ_MISSES_LOST_COPY, read_misses_lost_copy,                                                \
       "A node loses its copy if its disk is lost, corrupted or rolled back")                       \
     X(CLOCK_SKEW, clock_skew, "earlier of two writes")                                             \

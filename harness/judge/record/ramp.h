@@ -18,9 +18,9 @@
 enum { RESOURCE_NAME_SIZE = 5 * SCENARIO_NAME_MAX };
 
 struct ramp_result {
-    double highest_tried;                  /* 0: the run had no ramp */
-    double highest_met;                    /* 0: not even the lowest rate */
-    char saturated[RESOURCE_NAME_SIZE];    /* saturated longest: "disk of n1"; empty: nothing */
+    double highest_tried;               /* 0: the run had no ramp */
+    double highest_met;                 /* 0: not even the lowest rate */
+    char saturated[RESOURCE_NAME_SIZE]; /* saturated longest: "disk of n1"; empty: nothing */
     double saturated_at;
 };
 

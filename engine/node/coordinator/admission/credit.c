@@ -29,7 +29,7 @@ static void grow(struct lane *lane, uint64_t cost, uint64_t took, struct instant
     bool is_busy = lane_is_busy(lane, now);
     uint64_t parts = min_u64(is_busy ? PARTS / 4 : PARTS, (lane->threshold - took) * PARTS / took);
     if (!is_busy && awaits_slow_syncs(lane) && took <= 2 * lane->base + lane->timeout / 256)
-        parts = is_starting(lane) ? 3 * PARTS : max_u64(parts, PARTS / 2);
+        parts = is_starting(lane) ? 3 * (uint64_t)PARTS : max_u64(parts, PARTS / 2);
     if (parts >= PARTS)
         lane->doubles_until = instant_after(now, (struct duration){lane->threshold});
     lane->limit += cost * parts / PARTS;
@@ -105,10 +105,10 @@ uint64_t credit_held(const struct credit *credit) {
 struct lane *credit_open(struct credit *credit, uint32_t keyspace, uint32_t member,
                          const struct lane_path *path) {
     while (credit->members[keyspace].count <= member)
-        *LIST_ADD(&credit->members[keyspace]) = NULL;
+        *LIST_ADD(&credit->members[keyspace]) = NULL; /* NOLINT(bugprone-sizeof-expression) */
     CHECK(credit->members[keyspace].items[member] == NULL);
     struct lane *lanes = memory_allocate(LANE_KINDS * sizeof *lanes);
-    for (uint8_t kind = 0; kind < LANE_KINDS; kind++) {
+    for (uint32_t kind = 0; kind < LANE_KINDS; kind++) {
         uint64_t first = kind >= LANE_FORWARD ? LANE_FIRST / 2 : LANE_FIRST;
         first *= path->is_far ? 8 : kind == LANE_READ && path->is_own ? 4 : 1;
         uint64_t sync = kind == LANE_READ ? 0 : path->sync.nanoseconds;
@@ -119,7 +119,7 @@ struct lane *credit_open(struct credit *credit, uint32_t keyspace, uint32_t memb
                                     .least = max_u64(base, credit->timeout.nanoseconds / 32),
                                     .member = member,
                                     .keyspace = (uint8_t)keyspace,
-                                    .kind = kind,
+                                    .kind = (uint8_t)kind,
                                     .syncs_slowly = sync > credit->timeout.nanoseconds / 32};
         set_base(&lanes[kind], lanes[kind].least);
     }

@@ -29,12 +29,12 @@ enum { LANE_UNIT = 4096, LANE_FLOOR = 2 * LANE_UNIT, LANE_FIRST = 16 * LANE_UNIT
 enum { LANE_QUEUED_ABOVE = 4 * LANE_UNIT };
 
 struct lane {
-    uint64_t limit, held, asked;       /* `asked` is the part of `held` that awaits an answer */
-    uint64_t timeout, threshold;       /* nanoseconds, as are the next */
-    uint64_t least, base; /* the time of an answer: the least ever, and that without a queue */
-    struct instant moved_at;           /* the last answer, or the first question after none */
-    struct instant busy_until;         /* an answer has lately stood in a queue */
-    struct instant doubles_until;      /* the limit is still being found */
+    uint64_t limit, held, asked; /* `asked` is the part of `held` that awaits an answer */
+    uint64_t timeout, threshold; /* nanoseconds, as are the next */
+    uint64_t least, base;      /* the time of an answer: the least ever, and that without a queue */
+    struct instant moved_at;   /* the last answer, or the first question after none */
+    struct instant busy_until; /* an answer has lately stood in a queue */
+    struct instant doubles_until; /* the limit is still being found */
     uint32_t member;
     uint8_t keyspace, kind;
     bool is_full, syncs_slowly, is_hurried;
@@ -57,7 +57,7 @@ struct credit {
     LIST_OF(struct lane *) members[NODE_KEYSPACES_MAX]; /* LANE_KINDS lanes each, or null */
     /* Clients give up early, so queues are kept shorter. */
     struct instant hurried_until[NODE_KEYSPACES_MAX];
-    uint32_t full;                                      /* lanes */
+    uint32_t full; /* lanes */
 };
 
 /* A request has one at most for each member and kind. */

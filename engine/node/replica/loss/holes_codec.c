@@ -3,9 +3,9 @@
  * other keyspaces than the writer. */
 #include "engine/node/replica/loss/holes.h"
 
-enum { IS_DURABLE = 1, IS_DAMAGED = 2 };     /* of a statement */
+enum { IS_DURABLE = 1, IS_DAMAGED = 2 };                        /* of a statement */
 enum { WAS_CONFIRMED = 1, IS_RESTORED = 2, HAS_DIVERGED = 16 }; /* of the record; 8 is taken */
-enum { DOUBTS_MAP = 4 };                     /* of both */
+enum { DOUBTS_MAP = 4 };                                        /* of both */
 
 void holes_list(const struct holes *holes, uint32_t keyspaces, struct own_damage damage,
                 struct buffer *leaves) {

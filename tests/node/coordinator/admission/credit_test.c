@@ -198,7 +198,7 @@ static void credit_counts_bytes_and_a_question_replaces_its_reservation(void **s
 
 static void questions_that_time_out_cut_the_limit_before_any_answer(void **state) {
     struct model *model = *state;
-    model->latency = 10 * TIMEOUT;
+    model->latency = 10 * (uint64_t)TIMEOUT;
     add_user(model, (struct lane_path){0});
     run(model, 1);
     for (struct question *one = model->questions; one < model->questions + model->next; one++)

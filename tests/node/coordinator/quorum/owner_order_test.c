@@ -48,7 +48,7 @@ static void count_first(const char *with_home, uint32_t with_version, uint32_t c
     version = with_version;
     struct small_cluster *cluster = small_cluster_create(&options);
     small_cluster_start_all(cluster);
-    for (uint16_t partition = 0; partition < PARTITIONS; partition++) {
+    for (uint16_t partition = 0; partition < (uint16_t)PARTITIONS; partition++) {
         struct owner_order order = order_on(cluster, 0, partition);
         uint32_t seen = 0;
         for (uint32_t i = 0; i < NODES; i++) {
