@@ -233,8 +233,10 @@ static bool roll_back_nodes(struct operator_plan *plan) {
     take_snapshots(plan, nodes);
     uint64_t writes_for = 2 * plan->beat + up_to(plan, 6), begun = plan->now;
     uint64_t restart_for = one_in(plan, 3) ? 2 * plan->beat : 0;
-    if (host_set_count(&nodes) == 1 && one_in(plan, 2))
-        crash(plan, take(plan, &others, 1), writes_for + restart_for + up_to(plan, 1));
+    if (host_set_count(&nodes) == 1 && one_in(plan, 2)) {
+        uint64_t lasting = writes_for + restart_for + up_to(plan, 1);
+        crash(plan, take(plan, &others, 1), lasting);
+    }
     plan->now = begun + writes_for;
     if (restart_for != 0 && one_in(plan, 2))
         crash(plan, others, up_to(plan, 1));
