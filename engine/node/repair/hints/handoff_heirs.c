@@ -83,7 +83,7 @@ bool handoff_has_space_for_heirs(const struct node *node) {
 /* What must wait stays in its slot, and is tried again soon. */
 void handoff_serve_heirs(struct node *node, uint32_t member) {
     struct handoff *handoff = handoff_at(node, member);
-    for (uint32_t i = 0; i < HINT_WINDOW && scheduler_goes_on(&node->scheduler); i++) {
+    for (uint32_t i = 0; i < handoff->pass.slot_count && scheduler_goes_on(&node->scheduler); i++) {
         struct hint_slot *slot = hint_pass_settling(&handoff->pass, handoff->pass.number, i);
         if (slot != NULL)
             handoff_settle(node, member, slot);

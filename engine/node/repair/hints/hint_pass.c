@@ -23,7 +23,7 @@ static void enter(struct hint_pass *pass, enum hint_pass_phase phase) {
 
 void hint_pass_deinit(struct hint_pass *pass) {
     buffer_deinit(&pass->cursor);
-    for (uint32_t i = 0; pass->slots != NULL && i < HINT_WINDOW; i++) {
+    for (uint32_t i = 0; i < pass->slot_count; i++) {
         buffer_deinit(&pass->slots[i].entry);
         buffer_deinit(&pass->slots[i].value);
     }
@@ -45,7 +45,7 @@ static void check_slot(const struct hint_pass *pass, const struct hint_slot *slo
 void hint_pass_check(const struct hint_pass *pass) {
     uint32_t in_flight = 0;
     uint64_t bytes = 0;
-    for (uint32_t i = 0; hint_pass_is_running(pass) && i < HINT_WINDOW; i++) {
+    for (uint32_t i = 0; hint_pass_is_running(pass) && i < pass->slot_count; i++) {
         if (pass->slots[i].state == HINT_SLOT_FREE)
             continue;
         check_slot(pass, &pass->slots[i]);
@@ -70,8 +70,7 @@ void hint_pass_begin(struct hint_pass *pass, enum hint_route route, struct bytes
                      uint64_t map) {
     CHECK(pass->phase == HINT_PASS_IDLE);
     enter(pass, HINT_PASS_READING);
-    if (pass->slots == NULL)
-        pass->slots = memory_allocate_zeroed(HINT_WINDOW, sizeof *pass->slots);
+    pass->window = HINT_WINDOW;
     pass->route = route;
     pass->map = map;
     pass->has_progress = pass->leaves_any = pass->was_resumed = false;
@@ -81,18 +80,28 @@ void hint_pass_begin(struct hint_pass *pass, enum hint_route route, struct bytes
 void hint_pass_resume(struct hint_pass *pass) {
     CHECK(pass->phase == HINT_PASS_SUSPENDED);
     enter(pass, HINT_PASS_READING);
+    pass->window = HINT_WINDOW;
     pass->was_resumed = true;
 }
 
-bool hint_pass_has_room(const struct hint_pass *pass, uint32_t window) {
-    CHECK(window <= HINT_WINDOW);
-    return pass->phase == HINT_PASS_READING && pass->in_flight < window &&
-           pace_has_room(&pass->pace, pass->bytes_in_flight);
+bool hint_pass_has_room(const struct hint_pass *pass, uint32_t limit) {
+    CHECK(limit <= HINT_WINDOW_MAX);
+    return pass->phase == HINT_PASS_READING && pass->in_flight < limit &&
+           pass->in_flight < pass->window && pace_has_room(&pass->pace, pass->bytes_in_flight);
+}
+
+static void add_slots(struct hint_pass *pass) {
+    uint32_t count = pass->slot_count == 0 ? HINT_WINDOW : 2 * pass->slot_count;
+    pass->slots = memory_resize(pass->slots, count * sizeof *pass->slots);
+    while (pass->slot_count < count)
+        pass->slots[pass->slot_count++] = (struct hint_slot){0};
 }
 
 struct hint_slot *hint_pass_take(struct hint_pass *pass, struct bytes entry, struct bytes value,
                                  struct instant now) {
-    CHECK(hint_pass_has_room(pass, HINT_WINDOW));
+    CHECK(hint_pass_has_room(pass, HINT_WINDOW_MAX));
+    if (pass->in_flight == pass->slot_count)
+        add_slots(pass);
     struct hint_slot *slot = pass->slots;
     while (slot->state != HINT_SLOT_FREE)
         slot++;
@@ -142,9 +151,18 @@ void hint_pass_pause(struct hint_pass *pass) {
 
 static struct hint_slot *find_slot(struct hint_pass *pass, uint32_t number, uint32_t place,
                                    enum hint_slot_state state) {
-    bool is_there = hint_pass_is_current(pass, number) && place < HINT_WINDOW &&
+    bool is_there = hint_pass_is_current(pass, number) && place < pass->slot_count &&
                     pass->slots[place].state == state;
     return is_there ? &pass->slots[place] : NULL;
+}
+
+/* An answer that takes a quarter longer than the quickest one has stood in a queue. */
+static void resize_window(struct hint_pass *pass, struct duration took) {
+    struct duration least = pass->pace.least;
+    if (took.nanoseconds <= least.nanoseconds + least.nanoseconds / 4)
+        pass->window += pass->window < HINT_WINDOW_MAX;
+    else
+        pass->window -= pass->window > HINT_WINDOW;
 }
 
 struct hint_slot *hint_pass_answered(struct hint_pass *pass, uint32_t number, uint32_t place,
@@ -153,6 +171,7 @@ struct hint_slot *hint_pass_answered(struct hint_pass *pass, uint32_t number, ui
     if (slot == NULL)
         return NULL;
     pace_answered(&pass->pace, slot->size, slot->sent_at, now);
+    resize_window(pass, duration_between(slot->sent_at, now));
     slot->state = HINT_SLOT_SETTLING;
     return slot;
 }
@@ -179,7 +198,7 @@ void hint_pass_withhold(struct hint_pass *pass, struct hint_slot *slot) {
 /* The one with the least key; null when all are free. */
 static const struct hint_slot *first_slot(const struct hint_pass *pass) {
     const struct hint_slot *first = NULL;
-    for (uint32_t i = 0; pass->in_flight > 0 && i < HINT_WINDOW; i++) {
+    for (uint32_t i = 0; pass->in_flight > 0 && i < pass->slot_count; i++) {
         const struct hint_slot *slot = &pass->slots[i];
         if (slot->state != HINT_SLOT_FREE &&
             (first == NULL ||
@@ -197,7 +216,7 @@ struct bytes hint_pass_position(const struct hint_pass *pass) {
 /* --- ending ----------------------------------------------------------------------------------- */
 
 static void stop(struct hint_pass *pass, bool keeps_place) {
-    for (uint32_t i = 0; pass->in_flight > 0 && i < HINT_WINDOW; i++)
+    for (uint32_t i = 0; pass->in_flight > 0 && i < pass->slot_count; i++)
         free_slot(&pass->slots[i]);
     pass->in_flight = 0;
     pass->bytes_in_flight = 0;

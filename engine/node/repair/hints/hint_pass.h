@@ -29,7 +29,8 @@
 #include "engine/node/peers/pace.h"
 
 enum {
-    HINT_WINDOW = 32,
+    HINT_WINDOW = 32,                 /* hints under way at first, and to a member nearby */
+    HINT_WINDOW_MAX = 2048,           /* a long round trip needs more to keep the link busy */
     HINT_PASS_NUMBER_MASK = 0xffffff, /* what a request has room for */
 };
 
@@ -86,7 +87,9 @@ struct hint_pass {
     uint32_t in_flight;
     uint64_t bytes_in_flight;
     struct pace pace;        /* outlasts a pass, but not its link */
-    struct hint_slot *slots; /* HINT_WINDOW of them; null until the first pass */
+    uint32_t window;         /* grows while answers come as soon as ever, so it builds no queue */
+    uint32_t slot_count;
+    struct hint_slot *slots; /* hint_pass_take() may move them */
 };
 
 void hint_pass_deinit(struct hint_pass *pass);
@@ -103,8 +106,8 @@ static inline bool hint_pass_is_running(const struct hint_pass *pass) {
 void hint_pass_begin(struct hint_pass *pass, enum hint_route route, struct bytes prefix,
                      uint64_t map);
 void hint_pass_resume(struct hint_pass *pass);
-/* Whether the pass takes another hint now, if at most `window` may be under way. */
-bool hint_pass_has_room(const struct hint_pass *pass, uint32_t window);
+/* Whether the pass takes another hint now, if at most `limit` may be under way. */
+bool hint_pass_has_room(const struct hint_pass *pass, uint32_t limit);
 /* The next hint. It is SENT on its way to a replica, and SETTLING on its way to heirs. */
 struct hint_slot *hint_pass_take(struct hint_pass *pass, struct bytes entry, struct bytes value,
                                  struct instant now);

@@ -8,7 +8,9 @@
 #include "engine/node/replica/replica.h"
 
 /* In the place of a request's number, beside that of the slot. */
-enum { PLACE_IS_RELAYED = 0x100 };
+enum { PLACE_IS_RELAYED = 0x8000 };
+_Static_assert((int)HINT_WINDOW_MAX <= (int)PLACE_IS_RELAYED,
+               "a slot's place must leave that bit free");
 
 bool hint_relay_may_serve(const struct node *node, uint32_t member, uint32_t other) {
     struct bytes there = node->members[member].datacentre;
@@ -76,7 +78,8 @@ bool hint_relay_is_answer(const struct peer_message *reply) {
 static struct hint_slot *find_slot(const struct node *node, uint64_t request) {
     uint32_t member = number_member(request);
     uint32_t place = number_place(request) & ~(uint32_t)PLACE_IS_RELAYED;
-    if (!is_member(node, member) || is_self(node, member) || place >= HINT_WINDOW ||
+    if (!is_member(node, member) || is_self(node, member) ||
+        place >= handoff_at(node, member)->pass.slot_count ||
         !hint_pass_is_running(&handoff_at(node, member)->pass))
         return NULL;
     struct hint_slot *slot = &handoff_at(node, member)->pass.slots[place];
@@ -141,7 +144,7 @@ void hint_relay_on_reply(struct node *node, uint32_t from, const struct peer_mes
 void hint_relay_on_timer(struct node *node, uint32_t member) {
     struct handoff *handoff = handoff_at(node, member);
     struct instant next = INSTANT_NEVER;
-    for (uint32_t i = 0; i < HINT_WINDOW; i++) {
+    for (uint32_t i = 0; i < handoff->pass.slot_count; i++) {
         struct hint_slot *slot = &handoff->pass.slots[i];
         if (slot->state != HINT_SLOT_SENT || !slot->member_has_it)
             continue;
