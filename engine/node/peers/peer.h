@@ -56,6 +56,7 @@ struct peer {
     uint32_t member;
     enum peer_phase phase;
     struct node_link *dialled;
+    struct node_link *second_dial; /* beside `dialled`, while that gets no answer */
     struct node_link *accepted;
     struct instant busy_until; /* Writes have lately stood in a queue there. */
     struct instant wanted_at; /* peer_note_wanted(); 0: never */
@@ -77,7 +78,9 @@ struct peer {
     struct member_settings settings;
     struct acquaintance acquaintance;
     struct instant expected_until; /* member_health_expect() */
-    struct instant dialled_at;
+    struct instant dialled_at, second_dial_at;
+    struct instant dial_deadline;  /* `dialled` is given up unless it has greeted by then */
+    struct duration quickest_dial; /* until its link was open: a round trip. 0: none has opened */
     struct duration greeting_took; /* from the dial: two round trips or more. 0: none has ended */
     struct duration backoff; /* from one dial to the next while it is dead; else 0 */
     uint64_t dials;          /* so far */

@@ -88,6 +88,7 @@ static void check_member(const struct peer *peer) {
     CHECK((peer->phase == PEER_AWAY) == (peer->dialled == NULL));
     CHECK(peer->dialled == NULL ||
           (peer->dialled->dialled && peer->dialled->member == peer->member));
+    CHECK(peer->second_dial == NULL || peer->phase == PEER_DIALLING);
     CHECK(peer->dialled == NULL || peer->dialled->greeted == (peer->phase == PEER_READY));
     CHECK(peer->accepted == NULL || (!peer->accepted->dialled && peer->accepted->greeted &&
                                      peer->accepted->member == peer->member));
