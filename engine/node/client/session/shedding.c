@@ -38,13 +38,15 @@ void shedding_note_refusal(struct shedding *shedding, struct duration timeout, s
 struct instant shedding_note_gone(struct shedding *shedding, struct duration timeout,
                                   struct instant now) {
     shedding_note_refusal(shedding, timeout, now);
-    return shedding->short_until = after_halves(now, timeout, 32);
+    return shedding->impatient_until = after_halves(now, timeout, 32);
 }
 
 /* With what a timely request takes, the client has its answer within the timeout. */
 struct duration shedding_patience(const struct shedding *shedding, struct duration timeout,
                                   struct instant now) {
-    bool is_short =
-        instant_before(now, instant_earlier(shedding->overloaded_until, shedding->short_until));
+        bool is_overloaded = instant_before(now, shedding->overloaded_until);
+    if (is_overloaded && instant_before(now, shedding->impatient_until))
+        return (struct duration){timeout.nanoseconds / 32};
+    bool is_short = is_overloaded && instant_before(now, shedding->short_until);
     return (struct duration){timeout.nanoseconds / 8 * (is_short ? 1 : 6)};
 }

@@ -2,10 +2,11 @@
  *
  * A command waits for three quarters of request_timeout. Once one has waited in vain, the keyspace
  * is overloaded, until nobody was refused for a timeout. A long line then only makes all answers
- * late, so commands wait for an eighth of the timeout while
+ * late, so commands wait for
  *
- *     more wait than could be served in the long time (at first: twice as many), or
- *     a client has lately given up while it waited.
+ *     an eighth of it     while more wait than could be served in the long time (at first: twice
+ *                         as many)
+ *     a thirty-second     if a client has lately given up while it waited
  *
  * So clients that await each answer get the long time back, if that serves them all.
  *
@@ -19,7 +20,7 @@
 struct shedding {
     uint32_t waiting;
     uint32_t served, served_before; /* in this half of a timeout, and in the one before */
-    struct instant period_ends, overloaded_until, short_until;
+    struct instant period_ends, overloaded_until, short_until, impatient_until;
 };
 
 void shedding_note_waiter(struct shedding *shedding, struct duration timeout, struct instant now);

@@ -62,9 +62,9 @@ static void a_client_that_leaves_shortens_the_line_while_refusals_go_on(void **s
     (void)state;
     struct shedding shedding = {0};
     (void)shedding_note_gone(&shedding, TIMEOUT, at(1000));
-    assert_int_equal(patience(&shedding, 1000), SHORT);
+    assert_int_equal(patience(&shedding, 1000), SHORT / 4);
     serve(&shedding, 50, 1000, 20000, true);
-    assert_int_equal(patience(&shedding, 20000), SHORT);
+    assert_int_equal(patience(&shedding, 20000), SHORT / 4);
     assert_int_equal(patience(&shedding, 22000), LONG);
     shedding_note_refusal(&shedding, TIMEOUT, at(23000));
     assert_int_equal(patience(&shedding, 23000), LONG);
