@@ -3,8 +3,8 @@
 # Made by dunlin-sim shrink from scenarios/quorums/near_replicas.yaml, seed 1. It failed by figures:
 # read_microseconds_p99 of the run is 51904, and at most 20000 is expected
 # proof: engine/node/core/quorum.c
-# - is_near(site, place->list[i]) != near
-# + is_near(site, place->list[i]) == near
+# - nearness_of(site, place->list[i]) != near
+# + nearness_of(site, place->list[i]) != IN_OTHER_CENTRE - near
 name: centres_far_replicas_first
 duration: 459ms
 converge_within: 60s

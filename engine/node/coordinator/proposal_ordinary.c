@@ -26,13 +26,17 @@ static void add_centre(struct node *node, struct request *proposal, uint8_t cent
         *quorum = wider;
 }
 
+/* A member in a data centre without replicas may read in any other one. */
 static void add_centre_of(struct node *node, struct request *proposal, uint32_t member) {
     const struct quorum *quorum = &proposal->round.quorum;
     uint32_t place = 0;
     while (place < quorum->n && !bytes_equal(node->members[quorum->list[place]].datacentre,
                                              node->members[member].datacentre))
         place++;
-    add_centre(node, proposal, quorum->centres.of[place < quorum->n ? place : 0], true);
+    for (uint8_t centre = 0; centre < quorum->centres.count; centre++) {
+        if (place == quorum->n || centre == quorum->centres.of[place])
+            add_centre(node, proposal, centre, true);
+    }
 }
 
 static void add_centres_of(struct node *node, struct request *proposal,

@@ -51,7 +51,29 @@ static bool is_near(const struct quorum_site *site, uint32_t member) {
     return bytes_equal(site->members[member].datacentre, site->members[site->self].datacentre);
 }
 
-/* Takes the list over: of the owners, those in the site's data centre first, else in their order.
+static bool has_local_quorum(const struct keyspace_config *config) {
+    return config->r_place == QUORUM_LOCAL || config->w_place == QUORUM_LOCAL;
+}
+
+bool quorum_needs_centre(const struct quorum_site *site, const struct placement *place) {
+    bool needs =
+        has_local_quorum(&place->keyspace->before) || has_local_quorum(&place->keyspace->after);
+    for (uint32_t i = 0; needs && i < place->replicas; i++)
+        needs = !is_near(site, place->list[i]);
+    return needs;
+}
+
+enum nearness { IN_OWN_CENTRE, IN_CHOSEN_CENTRE, IN_OTHER_CENTRE };
+
+static enum nearness nearness_of(const struct quorum_site *site, uint32_t member) {
+    if (is_near(site, member))
+        return IN_OWN_CENTRE;
+    bool is_chosen = site->elsewhere != NULL &&
+                     bytes_equal(site->members[member].datacentre, site->elsewhere->datacentre);
+    return is_chosen ? IN_CHOSEN_CENTRE : IN_OTHER_CENTRE;
+}
+
+/* Takes the list over: the owners by their nearness, else in their order.
  * Who was an owner, and who will be, moves with them. */
 static void take_list(const struct quorum_site *site, struct placement *place,
                       struct quorum *plan) {
@@ -60,9 +82,9 @@ static void take_list(const struct quorum_site *site, struct placement *place,
     memcpy(plan->list, place->list, place->list_size * sizeof *place->list);
     plan->list_size = place->list_size;
     plan->n = place->n;
-    for (int near = 1; near >= 0 && count < place->n; near--) {
+    for (enum nearness near = IN_OWN_CENTRE; count < place->n; near++) {
         for (uint32_t i = 0; i < place->n; i++) {
-            if (is_near(site, place->list[i]) != near)
+            if (nearness_of(site, place->list[i]) != near)
                 continue;
             was |= (place->was >> i & 1) << count;
             will |= (place->will >> i & 1) << count;
@@ -96,8 +118,7 @@ static uint8_t count_there(const struct quorum *plan, uint32_t places, uint32_t 
     return (uint8_t)quorum_count(places & quorum_owners_in(plan, centre));
 }
 
-/* Where `local` is: the data centre of the site, if one of these replicas is there, else that of
- * the first one. */
+/* Where `local` is: the data centre of the first of these replicas, as take_list() orders them. */
 static uint8_t own_centre(const struct quorum *plan, uint32_t places) {
     uint32_t first = 0;
     while (first < plan->n && (places >> first & 1) == 0)

@@ -16,7 +16,8 @@
  *     local                     2 in east           2 in west         and no others are read
  *     each                      2 in east, 2 in west
  *
- * A node in a data centre without replicas of the key takes `local` for that of the first owner.
+ * A node in a data centre without replicas of the key takes `local` for another one, which
+ * coordinator/quorum/local_centre.h chooses.
  *
  * While a partition moves, a write waits for enough of the owners before, and for enough of the
  * next ones (core/moving.h). A number over all of them would be greater, and a dead one that leaves
@@ -57,6 +58,8 @@ struct quorum_site {
     const struct member_config *members;
     uint32_t self;
     bool is_joint; /* the next owners answer reads already */
+    /* A member in the data centre that `local` means if quorum_needs_centre(). Null: the first. */
+    const struct member_config *elsewhere;
 };
 
 /* What is wanted of single data centres, beside the numbers. */
@@ -92,6 +95,9 @@ struct quorum {
     struct centre_quorums centres; /* last; all zero if its count is */
 };
 
+/* Whether the keyspace has a local quorum, and no replica in the site's data centre answers reads.
+ */
+bool quorum_needs_centre(const struct quorum_site *site, const struct placement *place);
 /* False when a wish is greater than the number of replicas. */
 MUST_USE bool quorum_plan(struct quorum *quorum, const struct quorum_site *site,
                           const struct placement *place, const struct wished_quorums *wished);

@@ -1,6 +1,7 @@
 #include "engine/node/coordinator/quorum/route.h"
 
 #include "engine/base/text.h"
+#include "engine/node/coordinator/quorum/local_centre.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
@@ -12,9 +13,22 @@ static uint32_t find_given_up(const struct node *node, const struct quorum *quor
     return places;
 }
 
+static struct quorum_site site_of(const struct node *node) {
+    return (struct quorum_site){.members = node->members,
+                                .self = node->self,
+                                .is_joint = node->moving.phase == MOVING_JOINT};
+}
+
+bool route_plan_lasts(const struct node *node, const struct placement *place) {
+    struct quorum_site site = site_of(node);
+    return !quorum_needs_centre(&site, place);
+}
+
 bool route_plan(const struct node *node, const struct placement *place,
                 const struct wished_quorums *wished, struct quorum *quorum) {
-    struct quorum_site site = {node->members, node->self, node->moving.phase == MOVING_JOINT};
+    struct quorum_site site = site_of(node);
+    if (quorum_needs_centre(&site, place))
+        site.elsewhere = local_centre_choose(node, place);
     bool fits = quorum_plan(quorum, &site, place, wished);
     /* Clients may take a condition for a lock as soon as consensus has been asked for. */
     bool may_grant_lock = wished->needs_majority && place->keyspace->after.linearizable &&

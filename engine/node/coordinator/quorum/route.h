@@ -14,6 +14,8 @@
 /* False when a wish is greater than the number of replicas. */
 MUST_USE bool route_plan(const struct node *node, const struct placement *place,
                          const struct wished_quorums *wished, struct quorum *quorum);
+/* False if the plan also depends on who is up (local_centre.h). */
+bool route_plan_lasts(const struct node *node, const struct placement *place);
 
 /* The owners that can be sent a write, this node among them. */
 uint32_t route_owners(struct node *node, const struct quorum *quorum, struct instant began);

@@ -54,13 +54,15 @@ static struct quorum *use_place(struct route_cache *cache, const struct node *no
 static const struct quorum *plan_anew(struct route_cache *cache, const struct node *node,
                                       const struct keyspace *keyspace, uint16_t partition,
                                       const struct wished_quorums *wished) {
+    struct placement place = placement_in(node, keyspace, partition);
+    if (!route_plan_lasts(node, &place))
+        return route_plan(node, &place, wished, &cache->unkept) ? &cache->unkept : NULL;
     if (is_void(cache, node))
         renew(cache, node, PLACES_MIN);
     else if (should_grow(cache, node))
         renew(cache, node, 2 * cache->place_count);
     cache->misses++;
     struct quorum *quorum = use_place(cache, node, keyspace, partition);
-    struct placement place = placement_in(node, keyspace, partition);
     if (route_plan(node, &place, wished, quorum))
         return quorum;
     quorum->keyspace = NULL;

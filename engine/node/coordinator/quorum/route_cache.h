@@ -1,7 +1,8 @@
 /* route_cache: the quorums that this node has planned, by keyspace and partition.
  *
  * A plan follows from the cluster map and the client's wish alone. Who is up, and which partitions
- * are in sync, is not in it: route.h asks that anew for each request.
+ * are in sync, is not in it: route.h asks that anew for each request. The exception is
+ * `local` in a data centre without replicas, so such a plan is never kept.
  *
  * Each keyspace and partition has one place, which others may share. The table begins small, and
  * grows while plans displace each other. Other owners void all of it (placement_changed()).
@@ -22,6 +23,7 @@ struct route_cache {
     uint32_t misses;       /* Misses since the cache has had its present size. */
     uint32_t latest;       /* the place that was used last */
     uint64_t placement_changes;
+    struct quorum unkept;
 };
 
 void route_cache_deinit(struct route_cache *cache);

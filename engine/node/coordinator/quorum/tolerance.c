@@ -108,12 +108,12 @@ static uint32_t find_given_up(const struct map_contents *map, const struct quoru
     return places;
 }
 
-static struct tolerance at_site(const struct question *question, const struct placement *place,
-                                struct site site, enum loss loss) {
+static struct tolerance of_plan(const struct question *question, const struct placement *place,
+                                const struct quorum_site *where, uint32_t last_unit,
+                                enum loss loss) {
     const struct copies *copies = question->copies;
-    struct quorum_site where = {copies->configs, site.member, copies->phase == MOVING_JOINT};
     struct quorum quorum;
-    bool fits = quorum_plan(&quorum, &where, place, &QUORUMS_OF_KEYSPACE);
+    bool fits = quorum_plan(&quorum, where, place, &QUORUMS_OF_KEYSPACE);
     CHECK(fits);
     if (keyspace_is_in_changeover(place->keyspace))
         quorum_add_witnesses(&quorum, find_given_up(copies->map, &quorum));
@@ -129,10 +129,49 @@ static struct tolerance at_site(const struct question *question, const struct pl
     struct quorum_need any = {.count = 1, .owners = quorum_owners(&quorum), .able = states.serving};
     smallest_cut_lower(&cut, &quorum, &groups, &any);
     for (uint32_t i = 0; i < quorum.list_size; i++)
-        groups.spared |= (uint32_t)(unit_of(question, quorum.list[i]) == site.last_unit) << i;
+        groups.spared |= (uint32_t)(unit_of(question, quorum.list[i]) == last_unit) << i;
     for (uint32_t i = 0; i < needs.count; i++)
         smallest_cut_lower(&cut, &quorum, &groups, &needs.items[i]);
     return name_cut(question, &quorum, &groups, cut);
+}
+
+static void add_failures(struct tolerance *all, const struct tolerance *more) {
+    for (uint32_t i = 0; i < more->failures; i++) {
+        uint32_t at = 0;
+        while (at < all->failures && all->units[at] != more->units[i])
+            at++;
+        if (at == all->failures)
+            all->units[all->failures++] = more->units[i];
+    }
+}
+
+static bool is_first_in_its_centre(const struct copies *copies, const struct placement *place,
+                                   uint32_t at) {
+    uint32_t first = 0;
+    while (copies->members[place->list[first]].units[FAILS_DATACENTRE] !=
+           copies->members[place->list[at]].units[FAILS_DATACENTRE])
+        first++;
+    return first == at;
+}
+
+/* A site without replicas stops only once every data centre that it can turn to has. Fewer failures
+ * may do that if they are shared, but those also stop a site with replicas. */
+static struct tolerance at_site(const struct question *question, const struct placement *place,
+                                struct site site, enum loss loss) {
+    const struct copies *copies = question->copies;
+    struct quorum_site where = {
+        .members = copies->configs, .self = site.member, .is_joint = copies->phase == MOVING_JOINT};
+    if (!quorum_needs_centre(&where, place))
+        return of_plan(question, place, &where, site.last_unit, loss);
+    struct tolerance all = {0};
+    for (uint32_t i = 0; i < place->replicas; i++) {
+        if (!is_first_in_its_centre(copies, place, i))
+            continue;
+        where.elsewhere = &copies->configs[place->list[i]];
+        struct tolerance found = of_plan(question, place, &where, site.last_unit, loss);
+        add_failures(&all, &found);
+    }
+    return all;
 }
 
 static struct tolerance of_requests(const struct question *question, const struct placement *place,

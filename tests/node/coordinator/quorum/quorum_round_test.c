@@ -41,7 +41,8 @@ static bool plan_move(uint16_t was, uint16_t will, bool is_joint, struct wished_
                               .was = was,
                               .will = will,
                               .replicas = (uint8_t)quorum_count(is_joint ? will : was)};
-    return quorum_plan(&trial.quorum, &(struct quorum_site){members, 0, is_joint}, &place, &wished);
+    return quorum_plan(&trial.quorum, &(struct quorum_site){members, 0, is_joint, NULL}, &place,
+                       &wished);
 }
 
 static bool plan_wished(struct wished_quorums wished) {

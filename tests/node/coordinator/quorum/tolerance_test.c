@@ -42,10 +42,12 @@ static struct placement place_of(const struct small_cluster *cluster, uint32_t p
 }
 
 static struct request plan(const struct small_cluster *cluster, uint32_t partition, uint32_t node,
-                           uint32_t failed) {
+                           const struct member_config *elsewhere, uint32_t failed) {
     const struct copies *copies = &cluster->copies;
     struct placement place = place_of(cluster, partition);
-    struct quorum_site site = {copies->configs, node, cluster->map.is_joint};
+    struct quorum_site site = {copies->configs, node, cluster->map.is_joint, NULL};
+    if (quorum_needs_centre(&site, &place))
+        site.elsewhere = elsewhere;
     struct request request = {.moves = cluster->partitions[partition].next.count > 0};
     assert_true(quorum_plan(&request.quorum, &site, &place, &QUORUMS_OF_KEYSPACE));
     for (uint32_t i = 0; i < request.quorum.list_size; i++) {
@@ -135,7 +137,7 @@ static bool has_clients(const struct small_cluster *cluster, uint32_t node, uint
 
 static bool is_served(const struct small_cluster *cluster, uint32_t partition, enum loss loss,
                       uint32_t failed) {
-    struct request any = plan(cluster, partition, 0, failed);
+    struct request any = plan(cluster, partition, 0, NULL, failed);
     if ((any.up & quorum_owners(&any.quorum)) == 0)
         return false;
     uint32_t asked = 0; /* data centres */
@@ -144,8 +146,14 @@ static bool is_served(const struct small_cluster *cluster, uint32_t partition, e
         if (!has_clients(cluster, node, failed) || quorum_has(asked, centre))
             continue;
         asked |= 1U << centre;
-        struct request request = plan(cluster, partition, node, failed);
-        if (!(loss == LOSES_READS ? can_read(&request) : can_write(&request)))
+        struct placement place = place_of(cluster, partition);
+        bool can = false; /* A node without replicas nearby may turn to any data centre. */
+        for (uint32_t i = 0; !can && i < place.replicas; i++) {
+            struct request request =
+                plan(cluster, partition, node, &cluster->copies.configs[place.list[i]], failed);
+            can = loss == LOSES_READS ? can_read(&request) : can_write(&request);
+        }
+        if (!can)
             return false;
     }
     return true;
