@@ -39,6 +39,13 @@ static bool insert(struct centres *centres, struct centre centre) {
     return true;
 }
 
+void centres_add_replica(struct centres *centres, struct bytes name) {
+    CHECK(centres_total(centres) < CENTRE_REPLICAS_MAX);
+    (void)insert(centres, (struct centre){name, 0});
+    for (struct centre *at = centres->list; at < centres->list + centres->count; at++)
+        at->n = (uint8_t)(at->n + bytes_equal(at->name, name));
+}
+
 bool centres_parse(struct bytes text, struct centres *centres) {
     *centres = (struct centres){0};
     text = trim(text);

@@ -43,6 +43,8 @@ void centres_append(struct buffer *to, const struct centres *centres);
 void centres_encode(const struct centres *centres, struct buffer *to);
 void centres_decode(struct reader *from, struct centres *centres);
 
+/* There must be fewer than CENTRE_REPLICAS_MAX so far. The name is borrowed. */
+void centres_add_replica(struct centres *centres, struct bytes name);
 uint32_t centres_total(const struct centres *centres);
 /* 0 when the data centre is not among them. */
 uint8_t centres_n(const struct centres *centres, struct bytes name);

@@ -144,6 +144,19 @@ static uint32_t deal(const struct spread *spread, struct parts *parts, uint32_t 
     return count;
 }
 
+uint32_t spread_count_in(const struct spread *spread, const struct ring_member *members,
+                         uint32_t member_count, uint32_t copies, uint64_t centre) {
+    CHECK(spread->count > 0 && copies <= PLACEMENT_COPIES_MAX);
+    struct parts parts;
+    struct part *positions[PLACEMENT_COPIES_MAX];
+    parts_init(&parts, members, member_count);
+    (void)deal(spread, &parts, copies, positions);
+    const struct part *part = find_part(&parts, centre);
+    uint32_t count = part == NULL ? 0 : part->wanted;
+    parts_deinit(&parts);
+    return count;
+}
+
 /* --- the ring --------------------------------------------------------------------------------- */
 
 void spread_build_ring(const struct spread *spread, struct ring *ring,

@@ -28,6 +28,10 @@ struct spread {
 /* The order of the lists does not matter, nor do those without an entry. */
 void spread_init(struct spread *spread, const struct centres *const *lists, uint32_t count);
 
+/* How many of the first `copies` positions are in this data centre. The spread must name some. */
+uint32_t spread_count_in(const struct spread *spread, const struct ring_member *members,
+                         uint32_t member_count, uint32_t copies, uint64_t centre);
+
 /* As ring_build() does, where no keyspace names data centres. */
 void spread_build_ring(const struct spread *spread, struct ring *ring,
                        const struct ring_member *members, uint32_t member_count,

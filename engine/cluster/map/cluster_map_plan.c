@@ -4,6 +4,8 @@
 #include "engine/cluster/map/cluster_map_draft.h"
 #include "engine/cluster/map/cluster_map_keyspaces.h"
 #include "engine/cluster/map/cluster_map_rules.h"
+#include "engine/cluster/map/plain_keyspaces.h"
+#include "engine/placement/key_places.h"
 
 static bool complain_about(struct buffer *problem, struct bytes name, const char *why) {
     text_append(problem, "member ");
@@ -103,7 +105,9 @@ static uint32_t count_serving(const struct map_contents *draft) {
 }
 
 bool map_draft_apply_staged(struct map_contents *draft, struct buffer *problem) {
-    uint32_t serving = count_serving(draft);
+    uint32_t serving = count_serving(draft), former_count;
+    const struct keyspace_config *targets = map_target_keyspaces(draft, &former_count);
+    struct spread former = key_places_spread(targets, former_count);
     /* A change that an earlier release has begun must still end, and may need further commits. */
     bool may_change_mode = draft->protocol >= PROTOCOL_INTEGRITY || map_changes_mode(draft);
     for (uint32_t i = 0; i < draft->staged_count; i++) {
@@ -123,5 +127,6 @@ bool map_draft_apply_staged(struct map_contents *draft, struct buffer *problem) 
         return false;
     }
     map_draft_arrange(draft);
+    plain_keyspaces_keep(draft, &former);
     return map_draft_settle_keyspaces(draft, problem) && map_terms_are_valid(draft, problem);
 }
