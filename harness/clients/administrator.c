@@ -155,6 +155,38 @@ static bool drop_lost_centres(const struct administrator *administrator,
     return true;
 }
 
+/* A commit keeps a plain `n` where it is by naming its data centres. An operator who then sets
+ * that `n` again, or other settings, leaves them named. */
+static void take_kept_centres(const struct cluster_map *map, struct keyspace_config *keyspace) {
+    uint32_t count;
+    const struct keyspace_config *all = map_target_keyspaces(cluster_map_contents(map), &count);
+    const struct keyspace_config *found = map_keyspace_at(all, count, keyspace_scope(keyspace));
+    if (keyspace->centres.count == 0 && found->centres.count > 0)
+        keyspace_config_shrink(keyspace, &found->centres);
+}
+
+static const struct keyspace_config *find_keyspace(const struct scenario_cluster *cluster,
+                                                   const struct keyspace_config *wanted) {
+    for (uint32_t i = 0; i < cluster->node.keyspace_count; i++) {
+        if (keyspace_compare(&cluster->keyspaces[i], wanted) == 0)
+            return &cluster->keyspaces[i];
+    }
+    return NULL;
+}
+
+/* Whether the order has the plain `n` that was last asked for. */
+static bool repeats_plain_n(const struct administrator *administrator, const struct order *order) {
+    const struct keyspace_config *wished = &order->cluster->keyspaces[order->keyspace];
+    const struct keyspace_config *last = find_keyspace(&administrator->scenario->cluster, wished);
+    for (const struct order *earlier = administrator->orders.items; earlier < order; earlier++) {
+        if (earlier->cluster != NULL && !earlier->is_refused &&
+            keyspace_compare(&earlier->cluster->keyspaces[earlier->keyspace], wished) == 0)
+            last = &earlier->cluster->keyspaces[earlier->keyspace];
+    }
+    return last != NULL && last->centres.count == 0 && wished->centres.count == 0 &&
+           last->n == wished->n;
+}
+
 /* An emptied node may have refused an order by its first map, after it was carried out. */
 const struct scenario_cluster *administrator_last_keyspaces(struct administrator *administrator,
                                                             const struct cluster_map *map) {
@@ -170,8 +202,11 @@ const struct scenario_cluster *administrator_last_keyspaces(struct administrator
         put_keyspace(changed, &order->cluster->keyspaces[order->keyspace]);
         is_changed = true;
     }
-    for (uint32_t i = 0; i < changed->node.keyspace_count; i++)
+    for (uint32_t i = 0; i < changed->node.keyspace_count; i++) {
         is_changed |= drop_lost_centres(administrator, map, &changed->keyspaces[i]);
+        if (is_changed && map != NULL)
+            take_kept_centres(map, &changed->keyspaces[i]);
+    }
     return is_changed ? changed : NULL;
 }
 
@@ -316,6 +351,8 @@ static struct cluster_map *stage(struct administrator *administrator, struct byt
     struct buffer addresses = {0};
     struct map_change change = change_of(administrator->scenario, order, &addresses);
     CHECK(map != NULL);
+    if (order->kind == MAP_KEYSPACE && repeats_plain_n(administrator, order))
+        take_kept_centres(map, &change.keyspace);
     const struct map_contents *now = cluster_map_contents(map);
     bool ends_plan = now->staged_count > 0 && !order->only_plans;
     administrator->state = ends_plan ? ENDING_PLAN : order->only_plans ? COMMITTING : STAGING;
