@@ -40,19 +40,24 @@ static bool is_quorum(struct tally tally, const struct keyspace_config *keyspace
 bool forced_loss_is_possible(const struct map_contents *map, const struct keyspace_config *keyspace,
                              uint32_t partition, const enum forced_copy *copies) {
     struct map_owners replicas = map_owners_of(&map->partitions[partition].owners, keyspace);
-    bool gives_up_any = false, has_local_quorum = false;
+    bool gives_up_any = false, has_local_quorum = false, has_each_quorum = true;
     for (uint32_t i = 0; i < replicas.count; i++) {
         gives_up_any |= copies[replicas.members[i]] == FORCED_COPY_IS_GIVEN_UP;
         struct tally there =
             count_in(map, &replicas, copies, &map->members[replicas.members[i]].datacentre);
         has_local_quorum |= is_quorum(there, keyspace, most_of(there.replicas));
+        /* The write may have been minted elsewhere, so here fallbacks alone may be enough. */
+        uint32_t hints = keyspace->sloppy ? there.lost_fallbacks : 0;
+        has_each_quorum &= there.missing + hints >= most_of(there.replicas);
     }
     if (!gives_up_any)
         return false;
     if (keyspace->w_place == QUORUM_LOCAL)
         return has_local_quorum;
+    if (keyspace->w_place == QUORUM_EACH)
+        return has_each_quorum;
     struct tally all = count_in(map, &replicas, copies, NULL);
-    if (keyspace->linearizable || keyspace->w_place == QUORUM_EACH)
+    if (keyspace->linearizable)
         return all.missing >= most_of(all.replicas);
     return is_quorum(all, keyspace, min_u32(keyspace->w, all.replicas));
 }

@@ -3,7 +3,7 @@
  *     n: {east: 3, west: 2}     east is given up
  *     linearizable              three of five are a majority, so a lock may be granted again
  *     w: local                  the last writes of east's clients may be gone
- *     w: each                   a majority can hold a lock there too
+ *     w: each                   west has every write, also one by ballot
  *
  * A write is lost only if all who acknowledged it are given up or lack their data. This goes by
  * the keyspace's quorums, and not by a request that asked for less.

@@ -48,6 +48,15 @@ static void a_local_write_needs_most_of_one_data_centre(void **state) {
     assert_false(may_lose(carts, "...g.g"));
 }
 
+static void a_write_in_each_data_centre_is_lost_only_with_most_of_each(void **state) {
+    (void)state;
+    const struct keyspace_config orders = {.n = REPLICAS, .w = 4, .w_place = QUORUM_EACH};
+    assert_false(may_lose(orders, "ggg..g"));
+    assert_false(may_lose(orders, "ggge.g"));
+    assert_true(may_lose(orders, "gggee."));
+    assert_true(may_lose(orders, "ge.gg."));
+}
+
 static void a_plain_write_needs_w_of_its_own_replicas(void **state) {
     (void)state;
     const struct keyspace_config plain = {.n = 3, .w = 2};
@@ -59,6 +68,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_lock_needs_a_majority_of_all_replicas),
         cmocka_unit_test(a_local_write_needs_most_of_one_data_centre),
+        cmocka_unit_test(a_write_in_each_data_centre_is_lost_only_with_most_of_each),
         cmocka_unit_test(a_plain_write_needs_w_of_its_own_replicas),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
