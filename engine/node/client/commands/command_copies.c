@@ -177,6 +177,18 @@ static void put_holes(struct session *session, uint32_t from, uint32_t to, struc
     buffer_append(out, buffer_bytes(rows));
 }
 
+/* An owner, or a member that may keep hints for one. */
+static bool may_have_key(const struct node *node, const struct placement *place, uint32_t at) {
+    const struct keyspace *keyspace = place->keyspace;
+    if (at < place->n || !keyspace->config.sloppy)
+        return at < place->n;
+    bool may = keyspace->before.centres.count == 0 && keyspace->after.centres.count == 0;
+    for (uint32_t i = 0; i < place->n; i++)
+        may |= bytes_equal(node_member(node, place->list[i])->datacentre,
+                           node_member(node, place->list[at])->datacentre);
+    return may;
+}
+
 void command_put_copy(struct session *session, struct bytes key, const struct object *object,
                       struct buffer *out) {
     static const char *const ROLES[] = {"fallback", "leaving", "joining", "replica"};
@@ -195,9 +207,13 @@ void command_put_copy(struct session *session, struct bytes key, const struct ob
     put_field(out, "keyspace", place.keyspace->config.name);
     put_figure(out, "partition", place.partition);
     resp_put_text(out, "nodes");
-    uint32_t count = place.keyspace->config.sloppy ? place.list_size : place.n;
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < place.list_size; i++)
+        count += may_have_key(session->node, &place, i);
     resp_put_array(out, count);
-    for (uint32_t i = 0; i < count; i++) {
+    for (uint32_t i = 0; i < place.list_size; i++) {
+        if (!may_have_key(session->node, &place, i))
+            continue;
         resp_put_map(out, session->protocol, 2);
         put_field(out, "name", node_member(session->node, place.list[i])->name);
         put_field(out, "role",
