@@ -2,6 +2,7 @@
 
 #include "engine/base/text.h"
 #include "engine/cluster/map/cluster_map_text.h"
+#include "server/plan/keyspace_strength.h"
 #include "server/text/quoting.h"
 
 #include <stdio.h>
@@ -275,7 +276,7 @@ void change_keyspace_describe_changes(const struct map_contents *map, struct buf
     }
 }
 
-static void begin_warning(struct buffer *to, const struct keyspace_config *keyspace) {
+void change_keyspace_append_name(struct buffer *to, const struct keyspace_config *keyspace) {
     text_append(to, "keyspace ");
     text_append_quoted(to, keyspace->name, MAP_TEXT_MAX);
     if (keyspace->database != SCOPE_ALL_DATABASES) {
@@ -288,7 +289,7 @@ void change_keyspace_warn_of_one_copy(const struct keyspace_config *keyspace, ui
                                       struct buffer *to) {
     if (keyspace->n > 1 || hosts < 2)
         return;
-    begin_warning(to, keyspace);
+    change_keyspace_append_name(to, keyspace);
     text_append(to, " keeps one copy of each key, so one lost disk loses data. For more, run "
                     "`dunlin cluster keyspace ");
     text_append_quoted(to, keyspace->name, MAP_TEXT_MAX);
@@ -305,6 +306,29 @@ static bool needs_all(const struct keyspace_config *keyspace) {
            (keyspace->w == keyspace->n || keyspace->r == keyspace->n);
 }
 
+static void warn_of_other_centres(const struct keyspace_config *before,
+                                  const struct keyspace_config *next, struct buffer *to) {
+    change_keyspace_append_name(to, next);
+    text_append(to, next->centres.count == 0 ? " may be stored in any data centre from then on"
+                                             : " will be stored in ");
+    if (next->centres.count > 0)
+        centres_append(to, &next->centres);
+    text_append(to, ", but its keys were allowed only in ");
+    centres_append(to, &before->centres);
+    text_append(to, "\n");
+}
+
+/* The commit names a keyspace's data centres if other keyspaces would move it. */
+static void warn_if_kept(const struct map_contents *now, const struct keyspace_config *next,
+                         struct buffer *to) {
+    if (next->centres.count == 0 || find_planned_at(now, keyspace_scope(next))->centres.count > 0)
+        return;
+    change_keyspace_append_name(to, next);
+    text_append(to, " stays in its data centres, so its n becomes ");
+    centres_append(to, &next->centres);
+    text_append(to, "\n");
+}
+
 void change_keyspace_warn(const struct map_contents *now, const struct map_contents *then,
                           struct buffer *to) {
     uint32_t count;
@@ -313,31 +337,34 @@ void change_keyspace_warn(const struct map_contents *now, const struct map_conte
         const struct keyspace_config *next = &keyspaces[i];
         const struct keyspace_config *before =
             map_keyspace_at(now->keyspaces, now->keyspace_count, keyspace_scope(next));
+        warn_if_kept(now, next, to);
+        if (keyspace_spreads_further(before, next))
+            warn_of_other_centres(before, next, to);
         if (reads_meet_writes(before) && !reads_meet_writes(next)) {
-            begin_warning(to, next);
+            change_keyspace_append_name(to, next);
             text_append(to, ": a read may miss the last write from then on, because r + w is not "
                             "more than n\n");
         }
         if (before->dw > 0 && next->dw == 0) {
-            begin_warning(to, next);
+            change_keyspace_append_name(to, next);
             text_append(to, ": a power loss can take acknowledged writes from then on\n");
         }
         if (!needs_all(before) && needs_all(next)) {
-            begin_warning(to, next);
+            change_keyspace_append_name(to, next);
             text_append(to, ": one node that is down will stop reads or writes of its keys\n");
         }
         if (before->n > 1 && next->n == 1) {
-            begin_warning(to, next);
+            change_keyspace_append_name(to, next);
             text_append(to, " keeps one copy of each key: what a disk loses is gone\n");
         }
         if (!before->linearizable && next->linearizable) {
-            begin_warning(to, next);
+            change_keyspace_append_name(to, next);
             text_append(to, " becomes linearizable: DSET and DDEL will be refused, a key with "
                             "siblings keeps the one that GET shows, and a key is served only while "
                             "most of its replicas are up\n");
         }
         if (before->linearizable && !next->linearizable) {
-            begin_warning(to, next);
+            change_keyspace_append_name(to, next);
             text_append(to, " will not be linearizable: WATCH will be refused, and a plain write "
                             "may replace a concurrent one. Below cluster version 14, locks are "
                             "safe no longer, and hashes and sets will be refused\n");

@@ -37,5 +37,7 @@ void change_keyspace_warn_of_one_copy(const struct keyspace_config *keyspace, ui
 /* Appends the command that makes `wanted`, whose keys the keyspace `present` has now. */
 void change_keyspace_append_command(const struct keyspace_config *present,
                                     const struct keyspace_config *wanted, struct buffer *to);
+/* "keyspace cart", and its database if it has only one. */
+void change_keyspace_append_name(struct buffer *to, const struct keyspace_config *keyspace);
 
 #endif

@@ -113,29 +113,89 @@ static uint32_t *places_of(struct change_plan *plan, const struct map_contents *
     return places;
 }
 
+/* Owners by their places in the plan's list. */
+static struct map_owners in_plan(struct map_owners owners, const uint32_t *places) {
+    for (uint32_t i = 0; i < owners.count; i++)
+        owners.members[i] = (uint16_t)places[owners.members[i]];
+    return owners;
+}
+
+static bool is_among(const struct map_owners *owners, uint32_t member) {
+    for (uint32_t i = 0; i < owners->count; i++) {
+        if (owners->members[i] == member)
+            return true;
+    }
+    return false;
+}
+
+static bool any_is_near(const struct change_plan *plan, const struct map_owners *owners,
+                        uint32_t member) {
+    for (uint32_t i = 0; i < owners->count; i++) {
+        if (bytes_equal(plan->members[owners->members[i]].member->datacentre,
+                        plan->members[member].member->datacentre))
+            return true;
+    }
+    return false;
+}
+
+/* One partition's owners for all keyspaces, and those that get keys of some keyspace. */
+struct partition_move {
+    struct map_owners before, after, getting;
+};
+
+static void count_keyspace(struct change_plan *plan, struct plan_keyspace *row,
+                           struct partition_move *move) {
+    const struct map_contents *now = plan->now;
+    struct map_owners before =
+        map_owners_of(&move->before, map_keyspace_at(now->keyspaces, now->keyspace_count,
+                                                     keyspace_scope(row->keyspace)));
+    struct map_owners after = map_owners_of(&move->after, row->keyspace);
+    uint32_t so_far = row->to_get;
+    for (uint32_t i = 0; i < after.count; i++) {
+        uint16_t owner = after.members[i];
+        if (is_among(&before, owner))
+            continue;
+        row->to_get++;
+        row->crossing += !any_is_near(plan, &before, owner);
+        if (!is_among(&move->getting, owner))
+            move->getting.members[move->getting.count++] = owner;
+        for (uint32_t j = 0; j < before.count; j++)
+            plan->members[owner].gets_from[before.members[j]] = true;
+    }
+    row->partitions += row->to_get > so_far;
+}
+
+static void count_partition(struct change_plan *plan, struct partition_move *move) {
+    for (uint32_t i = 0; i < plan->keyspace_count; i++)
+        count_keyspace(plan, &plan->keyspaces[i], move);
+    for (uint32_t i = 0; i < move->before.count; i++)
+        plan->members[move->before.members[i]].copies_now++;
+    for (uint32_t i = 0; i < move->after.count; i++)
+        plan->members[move->after.members[i]].copies_then++;
+    for (uint32_t i = 0; i < move->getting.count; i++)
+        plan->members[move->getting.members[i]].to_get++;
+    plan->copies_now += move->before.count;
+    plan->copies_then += move->after.count;
+    plan->to_get += move->getting.count;
+}
+
 static void count_copies(struct change_plan *plan) {
     const struct map_contents *now = plan->now, *then = cluster_map_contents(plan->then);
     uint32_t *places_now = places_of(plan, now), *places_then = places_of(plan, then);
-    for (uint32_t i = 0; i < now->partition_count; i++) {
-        const struct map_owners *before = &now->partitions[i].owners;
-        const struct map_owners *after = map_partition_target(&then->partitions[i]);
-        for (uint32_t j = 0; j < before->count; j++)
-            plan->members[places_now[before->members[j]]].copies_now++;
-        plan->copies_now += before->count;
-        plan->copies_then += after->count;
-        for (uint32_t j = 0; j < after->count; j++) {
-            uint32_t owner = places_then[after->members[j]], k = 0;
-            plan->members[owner].copies_then++;
-            while (k < before->count && places_now[before->members[k]] != owner)
-                k++;
-            if (k < before->count)
-                continue;
-            plan->members[owner].to_get++;
-            plan->to_get++;
-            for (k = 0; k < before->count; k++)
-                plan->members[owner].gets_from[places_now[before->members[k]]] = true;
-        }
+    const struct keyspace_config *keyspaces = map_target_keyspaces(then, &plan->keyspace_count);
+    for (uint32_t i = 0; i < plan->keyspace_count; i++)
+        plan->keyspaces[i].keyspace = &keyspaces[i];
+    for (uint32_t i = 0; i < now->partition_count; i++)
+        count_partition(
+            plan, &(struct partition_move){
+                      .before = in_plan(now->partitions[i].owners, places_now),
+                      .after = in_plan(*map_partition_target(&then->partitions[i]), places_then)});
+    uint32_t moving = 0;
+    for (uint32_t i = 0; i < plan->keyspace_count; i++) {
+        if (plan->keyspaces[i].to_get > 0)
+            plan->keyspaces[moving++] = plan->keyspaces[i];
     }
+    plan->keyspace_count = moving;
     memory_release(places_now);
     memory_release(places_then);
 }

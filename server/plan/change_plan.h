@@ -18,9 +18,16 @@ struct plan_member {
     bool is_changed;                  /* in its weight or place */
     bool is_down;                     /* not known here: for who asks the nodes */
     uint32_t copies_now, copies_then; /* of partitions */
-    uint32_t to_get;                  /* copies that it does not have yet */
+    uint32_t to_get;                  /* copies of which it lacks some keyspace */
     bool gets_from[PLAN_MEMBERS_MAX]; /* by place in the plan: those that have some of these */
     uint64_t free_bytes, percent_got; /* change_sizes.h; 0: not known */
+};
+
+/* The keys of one keyspace that get another replica. */
+struct plan_keyspace {
+    const struct keyspace_config *keyspace; /* as it will be */
+    uint32_t partitions, to_get;            /* those with a new replica, and how many these are */
+    uint32_t crossing; /* of `to_get`: into a data centre that has no copy of the partition yet */
 };
 
 struct change_plan {
@@ -28,6 +35,8 @@ struct change_plan {
     struct cluster_map *then;    /* after a commit of what is staged */
     struct plan_member *members; /* in the order of their names: n2 before n10 */
     uint32_t member_count;
+    struct plan_keyspace keyspaces[MAP_KEYSPACES_MAX]; /* only those that move */
+    uint32_t keyspace_count;
     uint32_t moving, to_get; /* partitions, and copies of them */
     bool compares; /* keyspaces promise something else: all copies are compared before that */
     uint32_t copies_now, copies_then; /* of all members together */

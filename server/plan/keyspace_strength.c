@@ -60,6 +60,14 @@ bool keyspace_weakens(const struct keyspace_config *now, const struct keyspace_c
     return names->size > 0;
 }
 
+bool keyspace_spreads_further(const struct keyspace_config *now,
+                              const struct keyspace_config *next) {
+    bool spreads = next->centres.count == 0;
+    for (uint32_t i = 0; i < next->centres.count; i++)
+        spreads |= centres_n(&now->centres, next->centres.list[i].name) == 0;
+    return spreads && now->centres.count > 0;
+}
+
 static uint8_t greater_quorum(uint8_t left, uint8_t right, uint8_t n) {
     return (uint8_t)min_u64(max_u64(left, right), n);
 }

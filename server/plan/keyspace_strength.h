@@ -11,6 +11,9 @@
 /* Whether `next` guarantees less than `now`. `names` is set to the settings in which it does. */
 bool keyspace_weakens(const struct keyspace_config *now, const struct keyspace_config *next,
                       struct buffer *names);
+/* Whether `next` allows a data centre that `now` does not. A plain `n` allows all. */
+bool keyspace_spreads_further(const struct keyspace_config *now,
+                              const struct keyspace_config *next);
 /* `base`, raised to the guarantees of `least`. Some settings exclude each other, so the result may
  * still weaken either. Its texts are borrowed from both. */
 struct keyspace_config keyspace_strengthened(const struct keyspace_config *base,

@@ -44,6 +44,19 @@ static void print_changes(const struct change_plan *plan) {
     buffer_deinit(&changes);
 }
 
+/* "keyspace cart: 75 % of its keys get a new replica (768 copies, 256 into another data centre)" */
+static void print_keyspace(const struct change_plan *plan, const struct plan_keyspace *row) {
+    struct buffer name = {0};
+    change_keyspace_append_name(&name, row->keyspace);
+    printf("  %.*s: %.3g %% of its keys get a new replica (%u copies", (int)name.size,
+           (const char *)name.data, 100.0 * row->partitions / plan->now->partition_count,
+           row->to_get);
+    if (row->crossing > 0)
+        printf(", %u into another data centre", row->crossing);
+    puts(")");
+    buffer_deinit(&name);
+}
+
 static void print_moves(const struct change_plan *plan) {
     bool is_planned = plan->now->staged_count > 0;
     if (plan->compares && plan->to_get > 0)
@@ -58,6 +71,8 @@ static void print_moves(const struct change_plan *plan) {
         printf("%s%u of %u partitions %s; %u copies are made\n",
                is_planned ? "" : "nothing is planned; ", plan->moving, plan->now->partition_count,
                is_planned ? "will move" : "move", plan->to_get);
+    for (uint32_t i = 0; i < plan->keyspace_count; i++)
+        print_keyspace(plan, &plan->keyspaces[i]);
 }
 
 static void write_share(const struct change_plan *plan, uint32_t copies, uint32_t all,
@@ -194,6 +209,18 @@ static json_t *describe_member(const struct change_plan *plan, const struct plan
         {"free_bytes", json_of_known(row->free_bytes > 0, row->free_bytes)}, {"from", sources});
 }
 
+static json_t *describe_keyspaces(const struct change_plan *plan) {
+    json_t *keyspaces = json_array();
+    for (const struct plan_keyspace *row = plan->keyspaces;
+         row < plan->keyspaces + plan->keyspace_count; row++)
+        json_add(keyspaces,
+                 JSON_OBJECT_OF({"name", json_of_bytes(row->keyspace->name)},
+                                {"partitions_to_move", json_of_count(row->partitions)},
+                                {"copies_to_make", json_of_count(row->to_get)},
+                                {"copies_into_other_datacentres", json_of_count(row->crossing)}));
+    return keyspaces;
+}
+
 void change_print_json(const struct change_plan *plan) {
     struct buffer changes = {0};
     change_plan_describe(plan->now, &changes);
@@ -206,6 +233,6 @@ void change_print_json(const struct change_plan *plan) {
                               {"copies_to_make", json_of_count(plan->to_get)},
                               {"planned", json_of_lines(buffer_bytes(&changes))},
                               {"warnings", json_of_lines(buffer_bytes(&plan->warnings))},
-                              {"nodes", nodes}));
+                              {"keyspaces", describe_keyspaces(plan)}, {"nodes", nodes}));
     buffer_deinit(&changes);
 }
