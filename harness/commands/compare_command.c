@@ -99,10 +99,12 @@ int sim_command_compare(int count, char **arguments) {
     struct compare_options options = {.jobs = machine_count_processors()};
     struct seed_range seeds = {.first = 1, .last = SEEDS_USUAL};
     const struct option_row rows[] = {
-        option_call("--vary KEY=A,B", take_axis, &compare,
-                    "a key of the scenario, and the values to try. May be repeated"),
-        option_call("--metric NAME", take_metric, &compare,
-                    "also show and plot this metric of the simulator. May be repeated"),
+        option_repeatable(
+            option_call("--vary KEY=A,B", take_axis, &compare,
+                        "a key of the scenario, and the values to try. May be repeated")),
+        option_repeatable(
+            option_call("--metric NAME", take_metric, &compare,
+                        "also show and plot this metric of the simulator. May be repeated")),
         command_set_option(&compare.fixed),
         option_text("-o, --out DIR", &options.out, "write page.html, compare.csv and plots there"),
         option_text(

@@ -11,8 +11,9 @@
 #include "server/options/options.h"
 
 #define PROGRAM_PORT_OPTION(consent)                                                               \
-    option_call("--map-port PORT", program_arguments_map_port, consent,                            \
-                "this TCP port also leads programs to the cluster, as 6379 does; repeatable")
+    option_repeatable(                                                                             \
+        option_call("--map-port PORT", program_arguments_map_port, consent,                        \
+                    "this TCP port also leads programs to the cluster, as 6379 does; repeatable"))
 #define PROGRAM_OPTIONS(consent)                                                                   \
     option_flag("--programs", &(consent)->in_files,                                                \
                 "let scenario files start the programs that they name, with your rights"),         \

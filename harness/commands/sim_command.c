@@ -54,10 +54,10 @@ static bool take_known(const struct option_value *value) {
 }
 
 struct option_row command_known_option(struct known_failures *known) {
-    return option_call(
+    return option_repeatable(option_call(
         "--known PATH", take_known, known,
         "report these failures, but fail only for others: a list of known failures, "
-        "a failing scenario, a failure's folder, or a folder of such. May be repeated");
+        "a failing scenario, a failure's folder, or a folder of such. May be repeated"));
 }
 
 static bool take_override(const struct option_value *value) {
@@ -70,9 +70,9 @@ static bool take_override(const struct option_value *value) {
 }
 
 struct option_row command_set_option(struct scenario_overrides *overrides) {
-    return option_call(
+    return option_repeatable(option_call(
         "--set KEY=VALUE", take_override, overrides,
-        "in place of the file's value, for instance clients.web.rate=500. May be repeated");
+        "in place of the file's value, for instance clients.web.rate=500. May be repeated"));
 }
 
 struct option_row command_jobs_option(uint64_t *jobs) {

@@ -93,6 +93,11 @@ struct option_row option_of(const char *commands, struct option_row row) {
     return row;
 }
 
+struct option_row option_repeatable(struct option_row row) {
+    row.is_repeatable = true;
+    return row;
+}
+
 static bool is_end(const struct option_row *row) {
     return row->form == NULL && row->help == NULL && row->group == NULL;
 }
@@ -116,6 +121,7 @@ struct table {
     const struct option_row *rows[ROWS_MAX];
     const struct option_row *scopes[ROWS_MAX]; /* The row or its group, which names the commands. */
     char names[ROWS_MAX][NAME_SIZE];
+    const char *values[ROWS_MAX]; /* those taken so far */
     struct option options[ROWS_MAX + 1];
     char letters[2 * ROWS_MAX + 3];
 };
@@ -236,18 +242,30 @@ static bool is_abbreviated(const char *name, const char *word) {
     return strcspn(word + 2, "=") != strlen(name);
 }
 
+/* A second value would silently replace the first. Neither is shown: it may be a password. */
+static bool note_value(struct table *table, int place, const struct option_value *value) {
+    const char *first = table->values[place];
+    if (value->text == NULL || table->rows[place]->is_repeatable)
+        return true;
+    table->values[place] = value->text;
+    if (first == NULL || strcmp(first, value->text) == 0)
+        return true;
+    append_format(value->why, "--%s is given twice, and takes only one value", value->name);
+    return false;
+}
+
 /* A value that may be left out is the next word, if that can be one: "--wait 5m". */
-static bool take(const struct table *table, int place, const char *next, struct buffer *why) {
+static bool take(struct table *table, int place, const char *next, struct buffer *why) {
     const struct option_row *row = table->rows[place];
     struct option_value value = {table->names[place], next, row->to, row->least, row->most, why};
     if (table->options[place].has_arg == optional_argument && optarg == NULL && next != NULL &&
         row->take(&value)) {
         optind++;
-        return true;
+        return note_value(table, place, &value);
     }
     buffer_clear(why);
     value.text = optarg;
-    return row->take(&value);
+    return row->take(&value) && note_value(table, place, &value);
 }
 
 struct operands options_try_to_read(const char *command, const char *help,

@@ -13,7 +13,8 @@
  *
  * A row begins with the option as the help shows it. A word after the name means that it takes a
  * value, and one in brackets that it may. A row whose help is null is accepted, but not shown.
- * Every command has -h and --help. Names must be written out.
+ * Every command has -h and --help. Names must be written out. A second, different value
+ * is refused, unless the row is option_repeatable().
  *
  * Sibling commands can share a table. A row then names the commands that it is for, and only their
  * help, man page and completion have it:
@@ -50,6 +51,7 @@ struct option_row {
     const struct option_row *group;
     /* The last words of the commands with this option, between spaces. Null: all commands. */
     const char *commands;
+    bool is_repeatable;
 };
 
 /* The arguments that are not options, in their order, followed by a null pointer. */
@@ -70,6 +72,8 @@ struct option_row option_call(const char *form, bool (*take)(const struct option
 struct option_row option_heading(const char *title);
 /* Other commands refuse the option. */
 struct option_row option_of(const char *commands, struct option_row row);
+/* Its function is called for each value, and keeps them all. */
+struct option_row option_repeatable(struct option_row row);
 /* Says "--NAME takes WHAT, not 'TEXT'", and returns false. */
 bool option_wants(const struct option_value *value, const char *what);
 

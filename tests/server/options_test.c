@@ -11,7 +11,7 @@
 static struct {
     bool is_quiet;
     const char *out, *patience;
-    uint64_t jobs, seed;
+    uint64_t jobs, seed, tag;
     struct operands operands;
     char problem[128];
 } got;
@@ -37,6 +37,7 @@ static void read_line(const char *line) {
         option_number("--seed N", &got.seed, 0, UINT64_MAX, ""),
         option_number("--seeds N", &got.seed, 0, UINT64_MAX, NULL),
         option_call("--suffer [TIME]", take_patience, NULL, ""),
+        option_repeatable(option_number("--tag N", &got.tag, 0, 9, "")),
         OPTIONS_END,
     };
     struct buffer problem = {0};
@@ -67,6 +68,17 @@ static void an_optional_value_is_the_next_word_only_if_that_fits(void **state) {
     assert_int_equal(got.operands.count, 1);
 }
 
+static void a_second_value_is_refused_unless_the_option_takes_several(void **state) {
+    (void)state;
+    read_line("-o a --out=b");
+    assert_string_equal(got.problem, "--out is given twice, and takes only one value");
+    read_line("--suffer 5m --suffer 6m");
+    assert_string_equal(got.problem, "--suffer is given twice, and takes only one value");
+    read_line("-q -q --jobs 2 --jobs=2 --tag 1 --tag 2");
+    assert_string_equal(got.problem, "");
+    assert_int_equal(got.tag, 2);
+}
+
 static void the_first_mistake_is_named_and_later_options_are_taken(void **state) {
     (void)state;
     static const char *const MISTAKES[][2] = {
@@ -93,6 +105,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(options_stand_anywhere_until_two_dashes),
         cmocka_unit_test(an_optional_value_is_the_next_word_only_if_that_fits),
+        cmocka_unit_test(a_second_value_is_refused_unless_the_option_takes_several),
         cmocka_unit_test(the_first_mistake_is_named_and_later_options_are_taken),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -324,8 +324,9 @@ int run_cluster_upgrade(int argc, char **argv) {
                        "; may be given several times: the first that answers is taken"),
         option_flag("--check", &only_checks,
                     "only tells whether it could be raised, and what would change"),
-        option_call("--keep-dw KEYSPACE", take_kept, &kept,
-                    "this keyspace keeps dw=0, as a cache may; can be given several times"),
+        option_repeatable(
+            option_call("--keep-dw KEYSPACE", take_kept, &kept,
+                        "this keyspace keeps dw=0, as a cache may; can be given several times")),
         cluster_wait_option(&options,
                             "until all members are ready, but no longer than TIME, such as 5m"),
         option_flag("--json", &options.json, "one JSON object on standard output"),

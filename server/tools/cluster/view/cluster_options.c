@@ -14,7 +14,7 @@ static bool take_address(const struct option_value *value) {
 }
 
 struct option_row cluster_address_option(struct cluster_access *access, const char *help) {
-    return option_call("--address HOST:PORT", take_address, access, help);
+    return option_repeatable(option_call("--address HOST:PORT", take_address, access, help));
 }
 
 static bool take_wait(const struct option_value *value) {
