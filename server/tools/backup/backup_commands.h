@@ -12,7 +12,7 @@ struct backup_options {
     bool allows_risk, reads_all; /* of create */
     uint64_t limit;              /* of create: bytes a second from each member; 0: none */
     /* Of a restore into a cluster. */
-    bool overwrites, keeps_keyspaces, weakens_keyspaces, is_partial;
+    bool overwrites, keeps_keyspaces, weakens_keyspaces, allows_other_centres, is_partial;
     const char *without[MAP_OWNERS_MAX];
     uint32_t without_count;
     /* Of a restore of one node. */

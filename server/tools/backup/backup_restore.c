@@ -102,10 +102,8 @@ int backup_restore_cluster(const struct backup_options *options) {
             (void)transfer_say("warning: what only the members left out had is not restored");
         const struct map_contents *saved = cluster_map_contents(index.map);
         if ((options->is_partial || restore_needs_are_met(options, saved, reader)) &&
-            (options->keeps_keyspaces || restore_keyspaces(options, saved))) {
-            restore_warn_of_other_centres(options, saved);
+            restore_keyspaces(options, saved))
             code = backup_absence_exit_code(&index, restore_keys(options, &index, reader));
-        }
         backup_reader_close(reader);
     }
     backup_index_deinit(&index);

@@ -8,11 +8,9 @@
 
 #include "server/tools/backup/backup_commands.h"
 
-/* Waits until the change is complete. False after a message. */
+/* Waits until the change is complete. False after a message: no key may be restored. With
+ * --keep-keyspaces it changes nothing, and only checks where the keys would be stored. */
 MUST_USE bool restore_keyspaces(const struct backup_options *options,
                                 const struct map_contents *saved);
-/* Names each keyspace of the backup whose keys the cluster may store in other data centres. */
-void restore_warn_of_other_centres(const struct backup_options *options,
-                                   const struct map_contents *saved);
 
 #endif

@@ -89,8 +89,8 @@ static bool take_limit(const struct option_value *value) {
 
 static int restore(struct backup_options *options) {
     bool of_cluster = options->overwrites || options->keeps_keyspaces ||
-                      options->weakens_keyspaces || options->is_partial ||
-                      options->without_count > 0;
+                      options->weakens_keyspaces || options->allows_other_centres ||
+                      options->is_partial || options->without_count > 0;
     bool of_node = options->node != NULL || options->directory != NULL;
     if (options->keeps_keyspaces && options->weakens_keyspaces)
         return options_refuse("give either --keep-keyspaces or --weaken-keyspaces");
@@ -126,10 +126,14 @@ int subcommand_backup(int argc, char **argv) {
         option_flag(
             "--weaken-keyspaces", &options.weakens_keyspaces,
             "restore the backup's keyspaces exactly, even where the cluster's guarantee more"),
+        option_flag("--other-datacentres", &options.allows_other_centres,
+                    "restore even if the cluster stores keys in data centres that the backup's "
+                    "keyspaces do not name"),
         option_flag("--partial", &options.is_partial,
                     "restore even if the cluster cannot take some keys; they are named"),
-        option_call("--without NAME", take_without, &options,
-                    "restore without this member's files, when they are damaged"),
+        option_repeatable(
+            option_call("--without NAME", take_without, &options,
+                        "restore without this member's files, when they are damaged")),
         option_text("--node NAME", &options.node, "restore only the data directory of this member"),
         option_text("--dir DIRECTORY", &options.directory, "for --node: where it is made"),
         option_text("--moved-to NAME", &options.moved_to,

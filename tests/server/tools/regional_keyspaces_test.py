@@ -74,16 +74,15 @@ class RegionalKeyspaces(BackupTest):
         self.dunlin("export", f"{self.directory}/keys", "--address", old.address)
         old.kill()
         restored, imported = self.start(4, SHARED), self.start(4, REGIONAL)
-        self.assertIn("eastern in data centres that the backup does not name",
-                      self.restore(restored, code=1))
-        self.assertNotIn("outside", self.restore(restored, "--weaken-keyspaces"))
+        self.assertIn("keeps keyspace eastern in {east: 2}, but", self.restore(restored, code=1))
+        self.assertNotIn("keeps keyspace", self.restore(restored, "--weaken-keyspaces"))
         self.expect_regional(restored)
         western = ask(restored.port, "CLUSTER", "KEYSPACES")[1]
         self.assertEqual((western[1], western[-1][-2:]), (b"western", [b"home", b"west"]))
         self.dunlin("import", f"{self.directory}/keys", "--address", imported.address)
         self.expect_regional(imported)
 
-    def test_a_restore_names_the_keyspaces_that_take_its_keys_elsewhere(self):
+    def test_a_restore_takes_keys_elsewhere_only_if_the_operator_asks_for_it(self):
         old = self.start(4, REGIONAL)
         self.fill(old, b"e:")
         self.create(old)
@@ -91,9 +90,51 @@ class RegionalKeyspaces(BackupTest):
         new = self.start(4, SHARED + """  - {name: eastern, prefix: 'e:', n: {east: 2}}
   - {name: inner, prefix: 'e:1', n: {west: 2}}
 """)
-        said = self.restore(new, "--keep-keyspaces")
-        self.assertEqual(re.findall(r"(\w+) can now be stored outside.* (\w+)$", said, re.M),
-                         [("eastern", "inner"), ("western", "default")])
+        keyspaces = ask(new.port, "CLUSTER", "KEYSPACES")
+        both = [("eastern", "inner"), ("western", "default")]
+        leak = r"keeps keyspace (\w+) in .* keyspace (\w+) stores"
+        for flag, leaks in (("--keep-keyspaces", both), ("--weaken-keyspaces", both[:1])):
+            self.assertEqual(re.findall(leak, self.restore(new, flag, code=1)), leaks)
+        self.assertEqual((ask(new.port, "CLUSTER", "KEYSPACES"), new.contents()), (keyspaces, {}))
+        said = self.restore(new, "--keep-keyspaces", "--other-datacentres")
+        self.assertEqual((re.findall(leak, said), new.contents()), (both, self.expected))
+
+    def test_a_restore_into_default_keyspaces_names_both_settings_and_the_step(self):
+        old = self.start(4, LOCAL + "  - {name: cas, prefix: 'cas:', linearizable: true}\n")
+        self.create(old)
+        old.kill()
+        new = self.start(4, "")
+        self.assertRegex(self.restore(new, code=1),
+                         r"backup's \(default: n \{east: 2.*cluster's \(default: n 3.* --weaken")
+        self.restore(new, "--weaken-keyspaces")
+        self.assertIn("prefix=cas: n=3 ", self.tool(new, "status"))
+
+    def test_the_plan_names_each_keyspace_that_moves_and_a_plain_one_stays(self):
+        cluster = self.start(4, """keyspaces:
+  - {name: default, n: {west: 2}}
+  - {name: plain, prefix: 'p:', n: 2}
+""")
+        self.fill(cluster, b"e:", b"p:")
+        said = self.tool(cluster, "keyspace", "eastern", "prefix=e:", "n=east:2")
+        self.assertEqual(re.findall(r"keyspace (\w+): (\d+) % of its keys get", said),
+                         [("eastern", "100")])
+        self.assertIn("eastern will be stored in {east: 2}, but its keys were allowed only in "
+                      "{west: 2}", said)
+        self.assertIn("plain stays in its data centres, so its n becomes {west: 2}", said)
+        self.tool(cluster, "commit", "--wait")
+        self.expect_copies(cluster, "p:", 0, 2)
+        self.assertNotIn("fallback", self.dunlin("copies", "p:1", "--address", cluster.address))
+        self.assertIn("may be stored in any data centre",
+                      self.tool(cluster, "keyspace", "plain", "n=2"))
+        self.tool(cluster, "cancel")
+        self.tool(cluster, "keyspace", "eastern", "n=west:2")
+        self.tool(cluster, "keyspace", "n=east:2")
+        plan = json.loads(self.tool(cluster, "plan", "--json"))
+        count = plan["partitions"]
+        self.assertEqual([(one["name"], one["copies_into_other_datacentres"])
+                          for one in plan["keyspaces"]],
+                         [("default", 2 * count), ("eastern", 2 * count)])
+        self.assertEqual([node["copies_to_get"] for node in plan["nodes"]], [count] * 4)
 
     def test_a_keyspace_changes_its_data_centre_and_a_lost_disk_is_refilled(self):
         cluster = self.start(4, REGIONAL)
