@@ -14,7 +14,10 @@ struct roll {
     enum membership_state members[SCENARIO_NODES_MAX];
     bool is_lost[SCENARIO_NODES_MAX], is_forced_out[SCENARIO_NODES_MAX];
     bool was_last_there[SCENARIO_NODES_MAX]; /* Its data centre was given up with it. */
+    bool is_serving[SCENARIO_NODES_MAX];     /* by the newest map that was heard of */
     bool awaits_force;
+    uint32_t heir;
+    struct buffer refusal; /* of the last forced map */
     struct buffer map; /* the newest that was noted, or removed somebody */
     uint64_t version;
     uint64_t version_heard; /* of the newest that any node has gone by */
@@ -28,8 +31,10 @@ struct roll *roll_create(const struct scenario *scenario) {
     struct roll *roll = calloc(1, sizeof *roll);
     CHECK(roll != NULL);
     roll->scenario = scenario;
-    for (uint32_t i = 0; i < scenario->cluster.founder_count; i++)
+    for (uint32_t i = 0; i < scenario->cluster.founder_count; i++) {
         roll->members[i] = INSIDE;
+        roll->is_serving[i] = true;
+    }
     return roll;
 }
 
@@ -37,6 +42,7 @@ void roll_destroy(struct roll *roll) {
     if (roll == NULL)
         return;
     buffer_deinit(&roll->map);
+    buffer_deinit(&roll->refusal);
     LIST_DEINIT(&roll->asked_for);
     free(roll);
 }
@@ -91,8 +97,37 @@ void roll_replace_lost(struct roll *roll) {
         roll->is_lost[i] = roll->is_forced_out[i];
 }
 
+/* No forced map can do without a serving member. Then empty machines take the places of the lost
+ * ones, as the command advises. */
+static void choose_heir(struct roll *roll) {
+    uint32_t count = roll->scenario->cluster.node_count;
+    for (uint32_t i = 0; i < count; i++) {
+        if (roll->is_serving[i] && !roll->is_forced_out[i]) {
+            roll->heir = i;
+            return;
+        }
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        if (!roll->is_forced_out[i] || !roll->is_serving[i])
+            continue;
+        roll->is_forced_out[i] = roll->is_lost[i] = false;
+        roll->members[i] = LET_IN;
+    }
+}
+
+static void note_serving(struct roll *roll, const struct cluster_map *map) {
+    for (uint32_t i = 0; i < roll->scenario->cluster.node_count; i++) {
+        uint16_t member =
+            cluster_map_find(map, hash64(bytes_of_text(roll->scenario->cluster.nodes[i].name)));
+        roll->is_serving[i] =
+            member != MAP_MEMBER_NONE &&
+            cluster_map_contents(map)->members[member].standing == STANDING_SERVING;
+    }
+}
+
 void roll_force_out(struct roll *roll, uint32_t node) {
     roll->is_forced_out[node] = roll->awaits_force = true;
+    choose_heir(roll);
 }
 
 bool roll_is_forced_out(const struct roll *roll, uint32_t node) {
@@ -119,10 +154,7 @@ static void note_lost_centres(struct roll *roll, const struct map_contents *forc
 }
 
 uint32_t roll_heir(const struct roll *roll) {
-    uint32_t heir = 0;
-    while (heir + 1 < roll->scenario->cluster.node_count && roll->is_forced_out[heir])
-        heir++;
-    return heir;
+    return roll->heir;
 }
 
 bool roll_awaits_force(const struct roll *roll) {
@@ -150,6 +182,9 @@ void roll_hear(struct roll *roll, const struct cluster_map *map) {
             roll->members[i] = LET_IN;
         }
     }
+    note_serving(roll, map);
+    if (roll->awaits_force)
+        choose_heir(roll);
     if (has_awaited_force && !roll->awaits_force)
         note_lost_centres(roll, cluster_map_contents(map));
     roll->is_stuck &= !has_awaited_force || roll->awaits_force;
@@ -174,7 +209,6 @@ bool roll_is_stuck(const struct roll *roll) {
 
 struct cluster_map *roll_force(struct roll *roll, const struct cluster_map *map) {
     struct map_fate fates[SCENARIO_NODES_MAX] = {0};
-    struct buffer problem = {0};
     for (uint32_t i = 0; i < roll->scenario->cluster.node_count; i++) {
         uint64_t id = hash64(bytes_of_text(roll->scenario->cluster.nodes[i].name));
         uint16_t member = cluster_map_find(map, id);
@@ -186,9 +220,18 @@ struct cluster_map *roll_force(struct roll *roll, const struct cluster_map *map)
         if (roll->members[i] == OUTSIDE)
             roll_note(roll, MAP_ADD, i, map);
     }
-    struct cluster_map *forced = cluster_map_force(map, fates, &problem);
-    buffer_deinit(&problem);
+    buffer_clear(&roll->refusal);
+    struct cluster_map *forced = cluster_map_force(map, fates, &roll->refusal);
+    /* The newest map may have been destroyed with the nodes. */
+    if (forced == NULL && roll->awaits_force) {
+        note_serving(roll, map);
+        choose_heir(roll);
+    }
     return forced;
+}
+
+struct bytes roll_force_refusal(const struct roll *roll) {
+    return buffer_bytes(&roll->refusal);
 }
 
 void roll_note_asked_for(struct roll *roll, const struct cluster_map *map) {

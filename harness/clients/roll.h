@@ -29,7 +29,8 @@ void roll_hear_synced(struct roll *roll, const struct cluster_map *map);
 void roll_lose(struct roll *roll, uint32_t node);
 bool roll_has_lost(const struct roll *roll, uint32_t node);
 void roll_replace_lost(struct roll *roll);
-/* No machine takes this lost node's place: a forced map gives it up, however many go with it. */
+/* No machine takes this lost node's place: a forced map gives it up, however many go with it,
+ * unless no serving member would be left. */
 void roll_force_out(struct roll *roll, uint32_t node);
 bool roll_is_forced_out(const struct roll *roll, uint32_t node);
 /* Whether such a map has left no member in this data centre. Others may have joined since. */
@@ -45,6 +46,8 @@ bool roll_is_stuck(const struct roll *roll);
 /* The forced map that names these lives, and gives up those of roll_force_out(). All other
  * members must agree to it, so one is let in whose addition was committed without an answer. */
 struct cluster_map *roll_force(struct roll *roll, const struct cluster_map *map);
+/* Why the last roll_force() has made no map; else empty. */
+struct bytes roll_force_refusal(const struct roll *roll);
 /* Whether no newer map has been noted. */
 bool roll_is_current(const struct roll *roll, const struct cluster_map *map);
 /* An administrator sends this map to a node; one has done so. */

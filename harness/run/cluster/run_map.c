@@ -164,7 +164,12 @@ bool run_has_forgotten_a_removal(struct run *run) {
  * partitions move. */
 bool run_map_is_changing(struct run *run) {
     if (roll_is_stuck(run->roll)) {
-        run_note_obstacle(run, "most voters have lost their disks, and no map could be forced");
+        struct bytes why = roll_force_refusal(run->roll);
+        run_note_obstacle(run, "%s, and no map could be forced%s%.*s",
+                          roll_awaits_force(run->roll) ? "`force_out` has destroyed nodes"
+                                                       : "most voters have lost their disks",
+                          why.size > 0 ? ": " : "", (int)why.size,
+                          why.size > 0 ? (const char *)why.data : "");
         return true;
     }
     for (uint32_t i = 0; i < ADMINISTRATORS; i++) {

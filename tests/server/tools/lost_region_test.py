@@ -1,4 +1,5 @@
 """The nodes of one data centre give up another one that is destroyed, and had the majority."""
+import shutil
 import tempfile
 import unittest
 
@@ -79,6 +80,19 @@ class LostRegionTest(ClusterTest):
         shown = self.dunlin("cluster", "commit", *at, code=1)
         self.assertEqual(("Keyspace default" in shown, "Keyspace cas" in shown), (True, False))
         self.dunlin("cluster", "commit", "--accept-loss", "--wait", *at)
+
+    def test_a_given_up_node_and_a_lost_disk_are_reported_as_a_loss(self):
+        self.begin("keyspaces: [{name: default, n: {east: 2, west: 1}, linearizable: true}]\n")
+        at = "--address", f"127.0.0.1:{self.west}"
+        self.nodes.kill("n1", "n2")
+        shutil.rmtree(self.nodes.data("n2"))
+        self.dunlin("cluster", "give-up", "n1", "--now", *at)
+        self.nodes.launch("n2")
+        wait_until(lambda: self.nodes.info("n2")["partitions_with_losses"] != "0", "n2 reports")
+
+    def test_no_forced_map_leaves_the_cluster_without_a_serving_node(self):
+        self.begin(SETTINGS)
+        self.assertIn("only nodes that join or leave", self.give_up(*EAST, *WEST, code=1))
 
     def test_a_minority_takes_no_lock_along(self):
         self.begin(SETTINGS)

@@ -90,13 +90,27 @@ static bool has_consent(const struct change_options *options, const struct map_c
     return !may_lose || options->accepts_loss;
 }
 
+/* A node that joins lacks data, and one that leaves cannot be kept. */
+static bool leaves_one_serving(const struct map_contents *map, const struct map_fate *fates,
+                               struct buffer *problem) {
+    for (uint32_t i = 0; i < map->member_count; i++) {
+        if (!fates[i].is_lost && map->members[i].standing == STANDING_SERVING)
+            return true;
+    }
+    text_append(problem, "nothing is forced, because only nodes that join or leave would be left. "
+                         "Start a lost node again, if need be on an empty disk, and give up the "
+                         "others by name; or restore a backup into a new cluster");
+    return false;
+}
+
 static struct cluster_map *edit(const struct cluster_map *map, const void *wanted,
                                 struct buffer *problem) {
     const struct force *force = wanted;
     const struct map_contents *now = cluster_map_contents(map);
     struct map_fate fates[MAP_MEMBERS_MAX] = {{0}};
     if (!mark_lost(map, force, fates, problem) ||
-        !mark_centres(now, force->options, fates, problem))
+        !mark_centres(now, force->options, fates, problem) ||
+        !leaves_one_serving(now, fates, problem))
         return NULL;
     bool changes = false;
     for (uint32_t i = 0; i < now->member_count; i++) {
