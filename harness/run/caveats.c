@@ -65,8 +65,11 @@ void caveats_append_overload(const uint64_t figures[FIGURE_COUNT], struct buffer
         uint64_t lasted = figures[RESOURCE_FIGURES[resource].saturated];
         if (lasted == 0)
             continue;
-        append_format(to, "%sa host's %s was saturated for %" PRIu64 " ms", joint,
-                      RESOURCE_FIGURES[resource].name, lasted);
+        /* It may be a host's interface, or a line that whole data centres share. */
+        bool is_link = resource == RESOURCE_NETWORK;
+        append_format(to, "%sa %s%s%s was saturated for %" PRIu64 " ms", joint,
+                      is_link ? "" : "host's ", RESOURCE_FIGURES[resource].name,
+                      is_link ? " link" : "", lasted);
         joint = ", ";
     }
 }

@@ -92,6 +92,13 @@ faults: [{at: 1s, for: 2s, kind: partition, groups: [n3, rest]}]
                            f"clients: [{{start: 1s, keys: 200, {load}}}]\n")
                 self.assertRegex(figures_in(self.sim("run", "s.yaml"))["busiest"], "^" + limit)
 
+    def test_no_host_is_blamed_for_a_saturated_line(self) -> None:
+        self.write("duration: 3s\ncluster: {node_settings: [{nodes: n1 n2, datacentre: us}, "
+                   "{nodes: n3, datacentre: eu}]}\nnetwork: {datacentres: [{from: us, to: eu, "
+                   "shared: true, link: {latency: 1ms, bandwidth: 100KB}}]}\n"
+                   "clients: [{nodes: n1, rate: 200, value_size: 2KB, mix: {set: 1}}]\n")
+        self.assertIn("a network link was saturated", self.sim("run", "s.yaml"))
+
     def test_a_ramp_that_finds_no_limit_says_so(self) -> None:
         self.write(RAMP)
         gentle = ("run", "s.yaml", *sets("clients.web.ramp_to=50"))
