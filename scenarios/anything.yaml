@@ -546,6 +546,11 @@ faults:
   # Clients are paused, perhaps in the middle of a request.
   - one_of: [~, {at: {between: 500ms..3s}, for: {between: 10ms..3s}, kind: pause, nodes: clients}]
     weights: [11, 1]
+  # A data centre is destroyed, and the others give it up.
+  - one_of:
+      - ~
+      - {at: {between: 500ms..3900ms}, kind: force_out, nodes: {one_of: ["datacentre:east", "datacentre:west"]}}
+    weights: [11, 1]
 
 expect:
   # A seed may draw a cluster that no client can reach, or clients that give up before any answer

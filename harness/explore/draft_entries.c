@@ -240,6 +240,8 @@ struct tree *draft_add_fault_on(struct draft *draft, uint64_t at, enum fault_kin
     struct tree *fault = tree_new(TREE_MAPPING, NULL, NULL);
     if (kind == FAULT_DATACENTRE_OUTAGE && !draft_has_datacentres(draft))
         kind = FAULT_PARTITION;
+    if (kind == FAULT_FORCE_OUT && nodes == NULL && draft_has_datacentres(draft))
+        nodes = "datacentre:east|datacentre:west";
     if ((kind == FAULT_JOIN || kind == FAULT_ARRIVE) &&
         node < tree_number(draft->tree, "cluster.founders", UINT32_MAX))
         node = draft->focus = draft_spare_node(draft);

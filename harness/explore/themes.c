@@ -264,7 +264,7 @@ const struct theme THEMES[] = {
 
     /* Two or three data centres: relays, quorums by place, and keyspaces that do not nest. */
     {.percent = 14, .traits = THEME_DATACENTRES,
-     .kinds = "datacentre_outage datacentre_outage datacentre_outage cut",
+     .kinds = "datacentre_outage datacentre_outage datacentre_outage cut force_out",
      .marks = "write_relayed|write_relayed|relay_bypassed|write_quorum_",
      .steps = "(datacentre_outage +datacentre_outage"},
 

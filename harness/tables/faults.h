@@ -144,8 +144,7 @@ enum fault_trait {
     X(LIVE_SNAPSHOT, live_snapshot, KEY_NODES, 0, DO(LIVE_SNAPSHOT), CAN_BE_REAL | NEVER_SEARCHED) \
     X(DISK_MIXUP, disk_mixup, KEY_NODES | KEY_FOR, KEY_PERIOD, PLAN(mixup),                        \
       CAN_BE_REAL | NEVER_SEARCHED)                                                                \
-    X(FORCE_OUT, force_out, KEY_NODES, 0, DO(LOSE),                                                \
-      CAN_BE_REAL | NEEDS_ADMINISTRATOR | NEVER_SEARCHED)                                          \
+    X(FORCE_OUT, force_out, KEY_NODES, 0, DO(LOSE), CAN_BE_REAL | NEEDS_ADMINISTRATOR)             \
     X(RANDOM, random, KEY_FOR | KEY_RANDOM, KEY_DISK | KEY_FILES | KEY_BITS, DRAWS,                \
       CAN_BE_REAL | NEVER_SEARCHED)
 

@@ -70,7 +70,7 @@ static void dense_scenarios_have_every_kind_of_fault_and_quorum(void **state) {
     for (enum fault_kind kind = 0; kind < FAULT_KINDS; kind++) {
         bool is_procedure = kind == FAULT_PLACE || kind == FAULT_AWAIT_HEALTH ||
                             kind == FAULT_PROCEDURES || kind == FAULT_LIVE_SNAPSHOT ||
-                            kind == FAULT_DISK_MIXUP || kind == FAULT_FORCE_OUT;
+                            kind == FAULT_DISK_MIXUP;
         if ((kinds >> kind & 1) != (!is_procedure && kind != FAULT_LIE && kind != FAULT_RANDOM &&
                                     kind != FAULT_ROLLING_RESTART && kind != FAULT_LOSE_REPLY))
             fail_msg("kind: %s", fault_kind_name(kind));
