@@ -103,7 +103,8 @@ static bool may_be_consequence(const struct review *review, const struct mistake
            review->has_lost_definitions;
 }
 
-/* An entry may lack a key only because a wrong one was removed from it. */
+/* An entry may lack a key only because a wrong one was removed from it, and a value may be one that
+ * an earlier correction has made up. */
 static bool is_users_own(const struct review *review, const struct mistake *mistake,
                          const struct part *part) {
     bool is_entry = mistake_is_of_entry(mistake);
@@ -111,7 +112,8 @@ static bool is_users_own(const struct review *review, const struct mistake *mist
         const struct error *earlier = &review->errors.items[i];
         if (is_same_part(&earlier->part, part) &&
             ((is_entry && earlier->origin >= mistake->node->origin) ||
-             (earlier->spoils_advice && mistake->problem.kind == CONFIG_FOREIGN_KEY)))
+             (earlier->spoils_advice && (mistake->problem.kind == CONFIG_FOREIGN_KEY ||
+                                         earlier->origin == mistake->node->origin))))
             return false;
     }
     return mistake->node->origin != 0;

@@ -29,7 +29,14 @@ void scenario_check_node(struct loader *loader, uint32_t member_count) {
     config.name = members[0].name;
     config.members = members;
     config.member_count = member_count;
-    if (!node_config_is_valid(&config, &sentence))
+    bool is_valid = node_config_is_valid(&config, &sentence), names_centres = false;
+    for (uint32_t i = 0; i < config.keyspace_count; i++)
+        names_centres |= cluster->keyspaces[i].centres.count > 0;
+    /* A data centre may be empty only because of a mistake in `node_settings`. */
+    if (!is_valid && names_centres)
+        LOADER_REFUSE_AS(loader, BECAUSE(CONFIG_UNDEFINED), "", "%.*s", (int)sentence.size,
+                         (const char *)sentence.data);
+    else if (!is_valid)
         loader_refuse(loader, "", "%.*s", (int)sentence.size, (const char *)sentence.data);
     buffer_deinit(&sentence);
 }

@@ -100,6 +100,11 @@ class Advice(unittest.TestCase):
         fault = "\nfaults: [{at: 40s, kind: crash, nodes: n5}]"
         self.assertEqual(self.places("name: x\nduration: long\ncluster: {nodes: five}" + fault),
                          ["2: duration", "3: cluster.nodes"])
+        regions = ("name: x\ncluster:\n  nodes: %d\n  keyspace: {n: %s}\n  node_settings:\n"
+                   "  - {nodes: n1..n3, datacentre: east}\n  - {nodes: n4..n6, datacentre: west}")
+        self.assertEqual(self.places(regions % (5, "{east: 2, west: 2}")),
+                         ["7: cluster.node_settings[1].nodes"])
+        self.assertNotIn("'1s'", self.sim(regions % (6, "5, r: local, w: local"), 2))
 
     def test_lists_of_kinds_and_keys_are_whole(self):
         schema = json.loads(subprocess.check_output([SIM, "schema"]))["definitions"]
