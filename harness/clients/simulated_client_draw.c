@@ -191,8 +191,7 @@ static enum client_action reading(enum client_action write) {
 bool client_draws(const struct client *client) {
     if (client->group->preloads)
         return true;
-    return !client->group->audits && (client->history->scenario->operation_count == 0 ||
-                                      client->group->distribution == KEYS_FRESH);
+    return !client->group->audits && scenario_draws_for(client->history->scenario, client->group);
 }
 
 void client_draw_operation(struct client *client) {

@@ -217,6 +217,7 @@ struct client_group {
     uint32_t mix[ACTION_COUNT]; /* weights */
     struct value_range value_size;
     bool has_random_values; /* which do not compress */
+    bool draws;             /* it sends random operations even if the file lists others */
     bool preloads;          /* it writes each of its keys once, and stops */
     bool is_stored;         /* its keys have a value before the load begins (run_stored.c) */
     bool stores_counters;   /* these values are numbers */
@@ -244,7 +245,7 @@ static inline bool client_group_is_load(const struct client_group *group) {
     return !group->preloads && !group->audits && !group->program.runs_last;
 }
 
-/* One operation that is written out: then clients draw none. */
+/* One operation that is written out: then only the groups with `draws` send random ones. */
 struct scenario_operation {
     struct duration at; /* or as soon as the client's last one is over */
     uint32_t client;    /* among all clients */
@@ -417,6 +418,12 @@ struct scenario {
     void **kept;
     uint32_t kept_count;
 };
+
+/* Whether the group's operations are random. Otherwise the file lists them. */
+static inline bool scenario_draws_for(const struct scenario *scenario,
+                                      const struct client_group *group) {
+    return scenario->operation_count == 0 || group->draws;
+}
 
 /* From the bytes of a plain file, in which nothing is left open (scenario_source.h reads the
  * others); `path` is what reports call it. Null when it is wrong: the problem says why. */

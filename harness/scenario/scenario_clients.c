@@ -115,11 +115,10 @@ static void load_when(struct loader *loader, const struct client_file *file,
         loader_refuse(loader, "gaps", "goes with a rate; in a closed loop there is think_time");
 }
 
-/* After the count and the distribution. */
+/* After the count and `draws`. */
 static void load_in_flight(struct loader *loader, const struct client_file *file,
                            struct client_group *group) {
-    const struct scenario *scenario = loader->scenario;
-    bool is_listed = scenario->file->operations_count > 0 && group->distribution != KEYS_FRESH;
+    bool is_listed = loader->scenario->file->operations_count > 0 && !group->draws;
     uint32_t most = SCENARIO_POOL_MAX / group->count, in_flight = 0;
     loader_number(loader, "in_flight", file->in_flight, 1, SCENARIO_POOL_MAX, &in_flight);
     if (in_flight > most)
@@ -245,6 +244,10 @@ static void load_group(struct loader *loader, const struct client_file *file,
         loader, "distribution", file->distribution, KEY_DISTRIBUTION_WORDS, KEYS_UNIFORM);
     group->context = (enum context_policy)loader_choice(loader, "context", file->context,
                                                         CONTEXT_WORDS, CONTEXT_FRESH);
+    group->draws = group->distribution == KEYS_FRESH || (file->draws != NULL && *file->draws);
+    if (file->draws != NULL && loader->scenario->file->operations_count == 0)
+        append_format(&loader->scenario->warnings, "%s.draws: has no effect without `operations`\n",
+                      loader->base);
     load_when(loader, file, group);
     load_in_flight(loader, file, group);
     load_sizes(loader, file, group);

@@ -89,7 +89,7 @@ static double count_requests(const struct scenario *scenario, const struct objec
         double wanted = 0, all = 0;
         if (!objective_covers(objective, group) || stop <= group->start.nanoseconds)
             continue;
-        if (group->rate_millis == 0 || group->reads_after || scenario->operation_count > 0)
+        if (group->rate_millis == 0 || group->reads_after || !scenario_draws_for(scenario, group))
             return -1;
         for (enum client_action action = 0; action < ACTION_COUNT; action++) {
             all += group->mix[action];

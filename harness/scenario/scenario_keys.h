@@ -200,6 +200,7 @@ enum text_form {
     X(S, WORD, distribution, KEY_DISTRIBUTION_WORDS)                                               \
     X(S, TEXT, value_size, SIZES)                                                                  \
     X(S, WORD, values, VALUE_WORDS)                                                                \
+    X(S, SWITCH, draws)                                                                            \
     X(S, SWITCH, preload)                                                                          \
     X(S, SWITCH, stored)                                                                           \
     X(S, TEXT, ttl, DURATIONS)                                                                     \

@@ -153,6 +153,8 @@ static void load_operation(struct loader *loader, const struct operation_file *f
     to->client = host - nodes;
     if (scenario_group_of(scenario, to->client)->distribution == KEYS_FRESH)
         loader_refuse(loader, "client", "draws its own operations, because its keys are fresh");
+    else if (scenario_group_of(scenario, to->client)->draws)
+        loader_refuse(loader, "client", "draws its own operations, because its group has `draws`");
     if (scenario_group_of(scenario, to->client)->preloads)
         loader_refuse(loader, "client", "draws its own operations, because it preloads");
     to->value_size = (uint32_t)size;
@@ -192,7 +194,7 @@ void scenario_load_operations(struct loader *loader, const struct scenario_file 
     scenario->operation_count = file->operations_count;
     for (uint32_t i = 0; i < scenario->group_count && file->operations_count > 0; i++) {
         loader_enter(loader, "clients[%u]", i);
-        if (scenario->groups[i].reads_after && scenario->groups[i].distribution != KEYS_FRESH)
+        if (scenario->groups[i].reads_after && !scenario->groups[i].draws)
             loader_refuse(loader, "read_after",
                           "goes with operations that clients draw; here they "
                           "are written out");

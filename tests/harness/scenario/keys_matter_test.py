@@ -159,6 +159,7 @@ CHANGES = """
     distribution: zipf, value_size: 60, context: none, count: 2, keys: 3, retries: 5, failover: false, gaps: even,
     in_flight: 2, discovery: cluster,
     ttl: 1s, half_close: true, read_after: {low: 5ms}, mix: {put: 1}, request: {r: 1}}]
+- [clients.entry, clients.0, {clients: [{}, {name: plain, key_prefix: p}], operations: [{at: 1s, client: plain1, get: p1}]}, {draws: true}]
 - [clients.entry, clients.0, {clients: [{mix: {expire: 1}}]}, {ttl_form: pxat, expire_if: gt}]
 - [clients.entry, clients.0, {clients: [{}]}, {think_time: {low: 20ms}, after_changes: 1ms}]
 - [clients.entry, clients.0, {cluster: {keyspace: {linearizable: true}}, clients: [{mix: {set: 1}}]}, {pipelined: true}]
