@@ -208,7 +208,8 @@ void request_log_add(struct request_log *log, uint32_t group,
         counted.kind = next_kind(&log->groups[group], &log->scenario->groups[group]);
     tally_request(log, group, &counted);
     /* Operations that are written out have no pace. */
-    if (log->scenario->expect.objective_count > 0 && log->scenario->operation_count == 0 &&
+    if (log->scenario->expect.objective_count > 0 &&
+        scenario_draws_for(log->scenario, &log->scenario->groups[group]) &&
         log->scenario->groups[group].rate_millis == 0)
         follow_pace(log, group, &counted);
     if (log->keeps_records)
