@@ -10,13 +10,23 @@ static bool was_taken_by_faults(const struct history *history, uint32_t id) {
                                                key_is_rewritten(&history->keys[write->key]));
 }
 
+const char *lost_writes_cause(const struct history *history, uint32_t id) {
+    if (history->writes[id].is_below_floor)
+        return "an old disk gave it too early a timestamp";
+    if (!was_taken_by_faults(history, id))
+        return "no fault explains that";
+    return history_was_lost_unsynced(history, id) ? "the power failed before it was synced"
+                                                  : "faults destroyed the disks that held it";
+}
+
 /* The last lost write is the witness, because no other lost write has replaced it. */
 void lost_writes_count_as(struct history *history, enum figure figure, uint32_t id) {
     history->figures[figure]++;
     figure_witness_offer(history, (struct witness){.figure = figure,
                                                    .client = history->writes[id].client,
                                                    .write = id,
-                                                   .rank = id});
+                                                   .rank = id,
+                                                   .because = lost_writes_cause(history, id)});
 }
 
 void lost_writes_count(struct history *history, uint32_t id) {

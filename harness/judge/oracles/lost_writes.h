@@ -12,6 +12,8 @@
 #include "harness/judge/history.h"
 
 void lost_writes_count(struct history *history, uint32_t id);
+/* What has destroyed the write, as a clause for people. */
+const char *lost_writes_cause(const struct history *history, uint32_t id);
 /* Adds the write to one metric, for whose story it is kept. */
 void lost_writes_count_as(struct history *history, enum figure figure, uint32_t id);
 /* The oracle that fails when faults have destroyed this write. */

@@ -132,16 +132,10 @@ static void report_lost(struct history *history, uint32_t id, const struct id_se
 }
 
 static void count_lost(struct history *history, uint32_t id, const char *key, struct instant now) {
-    bool is_excused = history_is_excused(history, id);
-    bool was_unsynced = is_excused && history_was_lost_unsynced(history, id);
     lost_writes_count(history, id);
     history_fail(history, VIOLATION(lost_writes_oracle(history, id), now, .writes = {id}),
                  "write #%u to %s was acknowledged at %.6f s and is gone: %s", id, key,
-                 (double)history->writes[id].completed / 1e9,
-                 history->writes[id].is_below_floor ? "an old disk gave it too early a timestamp"
-                 : was_unsynced                     ? "the power failed before it was synced"
-                 : is_excused                       ? "faults destroyed the disks that held it"
-                                                    : "no fault explains that");
+                 (double)history->writes[id].completed / 1e9, lost_writes_cause(history, id));
 }
 
 /* Marks all that these values and the key's deletes may have superseded. `absent` is not taken for
@@ -221,12 +215,12 @@ static void count_lost_deletes(struct history *history, uint32_t key, const stru
         lost_writes_count_as(history, FIGURE_DELETES_LOST_EXCUSED, id);
         history->excuses[excuse_for_loss(history, id)]++;
         history->writes[id].is_lost |= write->deletes;
-        history_fail(history,
-                     VIOLATION(oracle_of_losses(history, ORACLE_RESURRECTED_DELETES), now,
-                               .writes = {id}),
-                     "delete #%u of %s was acknowledged at %.6f s, and the value is back: faults "
-                     "destroyed the copies of the delete",
-                     id, name, (double)write->completed / 1e9);
+        history_fail(
+            history,
+            VIOLATION(oracle_of_losses(history, ORACLE_RESURRECTED_DELETES), now, .writes = {id}),
+            "delete #%u of %s was acknowledged at %.6f s, and the value is back: faults "
+            "destroyed the copies of the delete",
+            id, name, (double)write->completed / 1e9);
     }
 }
 

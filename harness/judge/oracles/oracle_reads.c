@@ -96,6 +96,22 @@ static void add_missed_versions(struct history *history, const struct read_recor
     }
 }
 
+static bool may_miss(const struct history *history, const struct read_record *read, uint32_t id,
+                     struct instant now) {
+    return truth_may_miss(history, id, read->unasked, (struct span){read->begun, now.nanoseconds});
+}
+
+static struct witness witness_of_miss(const struct history *history, const struct read_record *read,
+                                      enum figure figure, uint32_t id, struct instant now) {
+    struct witness witness = witness_of_read(read, figure, "missed", id, now);
+    if (id == 0)
+        return witness;
+    witness.because = promises_why_read_may_miss(history, read, id);
+    if (witness.because == NULL && may_miss(history, read, id, now))
+        witness.because = "faults have destroyed copies of the write";
+    return witness;
+}
+
 static void measure_staleness(struct history *history, const struct read_record *read,
                               const struct staleness *staleness, struct instant now) {
     if (staleness->newest == 0)
@@ -106,7 +122,7 @@ static void measure_staleness(struct history *history, const struct read_record 
     if (staleness->oldest_missed == 0)
         return;
     struct witness witness =
-        witness_of_read(read, FIGURE_STALE_READS, "missed", staleness->missed, now);
+        witness_of_miss(history, read, FIGURE_STALE_READS, staleness->missed, now);
     figure_witness_count(history, witness);
     witness.figure = FIGURE_STALENESS_MILLISECONDS_MAX;
     figure_witness_raise(history, witness, (read->begun - staleness->oldest_missed) / MILLION);
@@ -118,11 +134,6 @@ static void measure_staleness(struct history *history, const struct read_record 
 static bool misses_in_real_time(const struct history *history, const struct read_record *read,
                                 uint32_t id, const struct id_set *ids, struct instant now) {
     return (ids->count > 0 || !read->shown.exists) && real_time_misses(history, id, ids, now);
-}
-
-static bool may_miss(const struct history *history, const struct read_record *read, uint32_t id,
-                     struct instant now) {
-    return truth_may_miss(history, id, read->unasked, (struct span){read->begun, now.nanoseconds});
 }
 
 static void report_stale(struct history *history, const struct read_record *read,
@@ -209,7 +220,7 @@ static void check_freshness(struct history *history, const struct read_record *r
         history->scenario->expect.modes[ORACLE_REGULAR_READS] == ORACLE_CHECKED) {
         history->figures[FIGURE_STALE_READS_EXCUSED]++;
         figure_witness_offer(
-            history, witness_of_read(read, FIGURE_STALE_READS_EXCUSED, "missed", missed, now));
+            history, witness_of_miss(history, read, FIGURE_STALE_READS_EXCUSED, missed, now));
     }
 }
 

@@ -19,6 +19,14 @@ struct witness {
     /* For a read, its key and what it did, such as "missed". Null if a write was counted. */
     const char *finding;
     uint32_t key;
+    /* Why the guarantees allow that read, or what destroyed the write. It may be null. */
+    const char *because;
+};
+
+/* This is a list (list.h). */
+struct witnesses {
+    struct witness *items;
+    uint32_t count, capacity;
 };
 
 struct figure_witnesses *figure_witnesses_create(void);
@@ -42,5 +50,14 @@ void figure_witness_raise(struct history *history, struct witness witness, uint6
 /* Finds a witness of this group of clients, or of any if the name is empty. Null: there is none. */
 const struct witness *figure_witness_find(const struct history *history, enum figure figure,
                                           const char *group);
+/* Every stale read, lost write and lost delete, if the history keeps a log. */
+const struct witnesses *figure_witness_harms(const struct history *history);
+
+/* The metric has counted the connection's latest operation. The history must keep a log. */
+void figure_witness_note_operation(struct history *history, enum figure figure,
+                                   uint32_t connection);
+/* The first of those in this group of clients. Null: there is none. */
+const struct logged_operation *figure_witness_operation(const struct history *history,
+                                                        enum figure figure, uint32_t group);
 
 #endif

@@ -2,6 +2,7 @@
 #include "harness/judge/record/history_internal.h"
 
 #include "engine/base/text.h"
+#include "harness/judge/record/figure_witnesses.h"
 #include "harness/judge/record/request_log.h"
 #include "harness/judge/record/written_value.h"
 
@@ -186,6 +187,8 @@ void history_count(struct history *history, uint32_t client, enum figure figure,
     history->figures[figure] += more;
     if (figure < FIGURE_GROUP_COUNT)
         history->group_figures[history->client_group[client]][figure] += more;
+    if (history->log != NULL && more > 0)
+        figure_witness_note_operation(history, figure, client);
 }
 
 void history_raise(struct history *history, uint32_t client, enum figure figure, uint64_t value) {
@@ -211,7 +214,8 @@ void history_log_end(struct history *history, uint32_t client, enum operation_en
 
 void history_count_attempt(struct history *history, uint32_t client) {
     history_count(history, client, FIGURE_OPERATIONS, 1);
-    history_count(history, client, FIGURE_OPERATIONS_IN_FAULTS, history->faults_active > 0);
+    if (history->faults_active > 0)
+        history_count(history, client, FIGURE_OPERATIONS_IN_FAULTS, 1);
 }
 
 struct session_record *history_session_of(const struct history *history, uint32_t client,

@@ -19,6 +19,9 @@ void promises_note_settings(struct history *history, const struct scenario_clust
 /* Whether the read must see the write, if the write was acknowledged before. */
 bool promises_fresh_read(const struct history *history, const struct read_record *read,
                          uint32_t id);
+/* The reason if it is not, as a clause for people; otherwise null. */
+const char *promises_why_read_may_miss(const struct history *history,
+                                       const struct read_record *read, uint32_t id);
 /* Whether the read asks for a smaller quorum than its keyspace has. */
 bool promises_less(const struct history *history, const struct read_record *read);
 /* Whether later reads must see the write, because this read has returned it. */

@@ -59,7 +59,10 @@ void request_log_begin(struct request_log *log, uint32_t group, uint64_t due) {
 /* Only an answer ends an outage. Time in which the group wants nothing is none. */
 static void time_outage(struct request_tally *tally, const struct request_record *request) {
     uint64_t outage = request->ended - tally->waits_since;
-    tally->longest_outage = outage > tally->longest_outage ? outage : tally->longest_outage;
+    if (outage > tally->longest_outage) {
+        tally->longest_outage = outage;
+        tally->longest_outage_from = tally->waits_since;
+    }
     tally->under_way--;
     if (request->outcome != REQUEST_ANSWERED)
         return;

@@ -84,7 +84,7 @@ struct request_tally {
     struct histogram read_latency, write_latency;
     uint64_t slowest_read, slowest_write;
     int64_t kind_credits[REQUEST_TYPES];
-    uint64_t longest_outage;
+    uint64_t longest_outage, longest_outage_from;
     uint64_t waits_since; /* since when the group waits for any answer; UINT64_MAX: it does not */
     uint64_t last_answer;
     uint32_t under_way;
