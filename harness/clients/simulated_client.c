@@ -171,7 +171,8 @@ static void finish(struct client *client, bool failed, struct instant now,
         client_change_node(client);
     if (retries) {
         client->retries_left--;
-        client->history->figures[FIGURE_INCREMENTS_RESENT] += may_have_added(client);
+        history_count(client->history, client->connection, FIGURE_INCREMENTS_RESENT,
+                      may_have_added(client));
         operation_log_note_retry(client->history->log, client->connection);
         attempt(client, now, effects);
         return;
@@ -183,7 +184,7 @@ static void finish(struct client *client, bool failed, struct instant now,
 }
 
 static void finish_unanswered(struct client *client, struct instant now, struct effects *effects) {
-    history_count(client->history, client->setup->client, FIGURE_FAILURES_AT_RUNNING_NODES,
+    history_count(client->history, client->connection, FIGURE_FAILURES_AT_RUNNING_NODES,
                   client_node_has_served(client));
     client->request.failures++;
     client->request.was_refused = false;
@@ -282,7 +283,7 @@ static void on_bytes(struct client *client, struct client_link *link, const stru
         buffer_consume(&link->input, size);
         if (!over)
             continue;
-        history_count(client->history, client->setup->client, FIGURE_FAILURES_AT_RUNNING_NODES,
+        history_count(client->history, client->connection, FIGURE_FAILURES_AT_RUNNING_NODES,
                       failed);
         client->request.was_refused |= failed;
         client->request.failures += failed;

@@ -304,7 +304,7 @@ static struct bytes explain_silence(struct client *client, uint64_t begun) {
     uint64_t lost_at = client->history->power_lost_at[client->setup->nodes[client->node]];
     if (lost_at <= client->links[client->node].connected.nanoseconds || lost_at > begun)
         return bytes_of_text("no answer came");
-    history_count(client->history, client->setup->client, FIGURE_REQUESTS_ON_DEAD_CONNECTIONS, 1);
+    history_count(client->history, client->connection, FIGURE_REQUESTS_ON_DEAD_CONNECTIONS, 1);
     return bytes_of_text("its connection had died when the node lost power");
 }
 

@@ -1,27 +1,71 @@
 #include "harness/explain/missed_request.h"
 
-enum wanted { WANTS_ANY, WANTS_READ, WANTS_WRITE };
+#include "engine/base/min_max.h"
+#include "harness/judge/record/figure_witnesses.h"
 
-/* The metrics that single requests make up, by how their names begin. */
+/* Which request shows why a metric is beyond its bound. */
+enum wanted {
+    WANTS_COUNTED, /* the first that history_count() has counted, if the metric is too high */
+    WANTS_NONE,
+    WANTS_READ_TIME, /* these four: the slowest, or for too low a metric the quickest */
+    WANTS_WRITE_TIME,
+    WANTS_READ_ATTEMPT_TIME,
+    WANTS_WRITE_ATTEMPT_TIME,
+    WANTS_FAILURE,
+    WANTS_FAILURE_IN_FAULTS,
+    WANTS_HOLD_UP, /* one that failed, or else the slowest */
+    WANTS_OUTAGE,  /* the same, within the longest outage */
+    WANTS_UNSENT,  /* or else the one that waited longest to be sent */
+    WANTS_NO_SPACE,
+    WANTS_ANY,
+    WANTS_SUCCESS,
+    WANTS_SUCCESS_IN_FAULTS,
+    WANTS_WRITE,
+    WANTS_UPDATE,
+};
+
+/* No request is to blame if a metric without a row is too low: nothing made a read stale, say. */
 static const struct concern {
-    const char *metric;
+    enum wanted too_high, too_low;
+} CONCERNS[FIGURE_COUNT] = {
+    [FIGURE_OPERATIONS] = {WANTS_COUNTED, WANTS_HOLD_UP},
+    [FIGURE_OPERATIONS_IN_FAULTS] = {WANTS_COUNTED, WANTS_HOLD_UP},
+    [FIGURE_READS] = {WANTS_COUNTED, WANTS_HOLD_UP},
+    [FIGURE_WRITES] = {WANTS_COUNTED, WANTS_HOLD_UP},
+    [FIGURE_CART_ITEMS_ADDED] = {WANTS_COUNTED, WANTS_HOLD_UP},
+    [FIGURE_RATE_LIMIT_ADMITTED] = {WANTS_COUNTED, WANTS_HOLD_UP},
+    [FIGURE_LOCKS_GRANTED] = {WANTS_COUNTED, WANTS_HOLD_UP},
+    [FIGURE_SESSION_CHECKS] = {WANTS_COUNTED, WANTS_HOLD_UP},
+    [FIGURE_REQUESTS_DUE] = {WANTS_ANY, WANTS_HOLD_UP},
+    [FIGURE_KEYS] = {WANTS_WRITE, WANTS_HOLD_UP},
+    [FIGURE_UPDATES_APPLIED] = {WANTS_UPDATE, WANTS_HOLD_UP},
+    [FIGURE_AVAILABILITY_PERMILLE] = {WANTS_SUCCESS, WANTS_HOLD_UP},
+    [FIGURE_AVAILABILITY_IN_FAULTS_PERMILLE] = {WANTS_SUCCESS_IN_FAULTS, WANTS_FAILURE_IN_FAULTS},
+    [FIGURE_ANSWERED_PERMILLE] = {WANTS_SUCCESS, WANTS_FAILURE},
+    [FIGURE_ATTEMPTS_SUCCEEDED_PERMILLE] = {WANTS_SUCCESS, WANTS_FAILURE},
+    [FIGURE_RATE_REACHED_PERMILLE] = {WANTS_SUCCESS, WANTS_UNSENT},
+    [FIGURE_REQUESTS_UNANSWERED] = {WANTS_FAILURE, WANTS_NONE},
+    [FIGURE_REQUESTS_UNSENT] = {WANTS_UNSENT, WANTS_NONE},
+    [FIGURE_OUTAGE_MILLISECONDS_MAX] = {WANTS_OUTAGE, WANTS_OUTAGE},
+    [FIGURE_WRITES_REFUSED_FOR_SPACE] = {WANTS_NO_SPACE, WANTS_NONE},
+    [FIGURE_READ_MICROSECONDS_P50] = {WANTS_READ_TIME, WANTS_READ_TIME},
+    [FIGURE_READ_MICROSECONDS_P99] = {WANTS_READ_TIME, WANTS_READ_TIME},
+    [FIGURE_READ_MICROSECONDS_P999] = {WANTS_READ_TIME, WANTS_READ_TIME},
+    [FIGURE_READ_MICROSECONDS_MAX] = {WANTS_READ_TIME, WANTS_READ_TIME},
+    [FIGURE_WRITE_MICROSECONDS_P50] = {WANTS_WRITE_TIME, WANTS_WRITE_TIME},
+    [FIGURE_WRITE_MICROSECONDS_P99] = {WANTS_WRITE_TIME, WANTS_WRITE_TIME},
+    [FIGURE_WRITE_MICROSECONDS_P999] = {WANTS_WRITE_TIME, WANTS_WRITE_TIME},
+    [FIGURE_WRITE_MICROSECONDS_MAX] = {WANTS_WRITE_TIME, WANTS_WRITE_TIME},
+    [FIGURE_READ_ATTEMPT_MICROSECONDS_P99] = {WANTS_READ_ATTEMPT_TIME, WANTS_READ_ATTEMPT_TIME},
+    [FIGURE_WRITE_ATTEMPT_MICROSECONDS_P99] = {WANTS_WRITE_ATTEMPT_TIME, WANTS_WRITE_ATTEMPT_TIME}};
+
+struct search {
+    const struct history *history;
+    enum figure figure;
     enum wanted wanted;
-    bool is_failure; /* else slowness */
-} CONCERNS[] = {{"read_microseconds", WANTS_READ, false},
-                {"read_attempt", WANTS_READ, false},
-                {"write_microseconds", WANTS_WRITE, false},
-                {"write_attempt", WANTS_WRITE, false},
-                {"rate_reached", WANTS_ANY, false},
-                {"requests_unsent", WANTS_ANY, false},
-                {"reads_failed", WANTS_READ, true},
-                {"writes_refused", WANTS_WRITE, true},
-                {"writes_in_doubt", WANTS_WRITE, true},
-                {"availability", WANTS_ANY, true},
-                {"answered", WANTS_ANY, true},
-                {"attempts_succeeded", WANTS_ANY, true},
-                {"requests_unanswered", WANTS_ANY, true},
-                {"failures", WANTS_ANY, true},
-                {"outage", WANTS_ANY, true}};
+    bool is_too_low;
+    uint64_t outage; /* the longest of the groups that the bound is about */
+};
 
 bool recording_misses_bound(const struct recording *recording) {
     enum oracle oracle = recording->result.violation.oracle;
@@ -29,50 +73,142 @@ bool recording_misses_bound(const struct recording *recording) {
            (oracle == ORACLE_FIGURES || oracle == ORACLE_OBJECTIVES);
 }
 
-static const struct concern *concern_of(const char *metric) {
-    for (size_t i = 0; i < sizeof CONCERNS / sizeof CONCERNS[0]; i++) {
-        if (strncmp(metric, CONCERNS[i].metric, strlen(CONCERNS[i].metric)) == 0)
-            return &CONCERNS[i];
-    }
-    return NULL;
-}
-
 static bool has_own_attempt(const struct request_record *request) {
     return request->was_sent && request->operation != REQUEST_NO_OPERATION;
 }
 
-static bool is_meant(const struct recording *recording, const struct concern *concern,
-                     const struct request_record *request) {
-    const struct history *history = recording->history;
-    const char *group = recording->scenario->groups[history->client_group[request->client]].name;
-    const char *named = recording->result.violation.limit.clients;
-    if (!has_own_attempt(request) || (named[0] != 0 && strcmp(named, group) != 0))
-        return false;
-    bool writes = request->kind == REQUEST_WRITE;
-    bool is_answered = request->outcome == REQUEST_ANSWERED;
-    return concern->wanted != (writes ? WANTS_READ : WANTS_WRITE) &&
-           (concern->is_failure ? !is_answered || request->failures > 0 : is_answered);
+/* A request's rank is 0 if it shows nothing. The first one of the highest rank is followed. */
+static uint64_t rank_of_time(const struct search *search, const struct request_record *request,
+                             uint64_t took, uint64_t time) {
+    if (request->outcome != REQUEST_ANSWERED || took == 0)
+        return 0;
+    return search->is_too_low ? UINT64_MAX - time : time;
 }
 
-/* Of failures the first, and one that got no answer at all before one that was retried. */
-static bool tells_more(const struct concern *concern, const struct request_record *request,
-                       const struct request_record *other) {
-    if (!concern->is_failure)
-        return request_latency(request) > request_latency(other);
-    if ((request->outcome == REQUEST_ANSWERED) != (other->outcome == REQUEST_ANSWERED))
-        return other->outcome == REQUEST_ANSWERED;
-    return request->due < other->due;
+/* One that got no answer at all ranks above one that was retried. */
+static uint64_t rank_of_failure(const struct request_record *request) {
+    return request->outcome != REQUEST_ANSWERED ? UINT64_MAX - !request->was_sent
+           : request->failures > 0              ? UINT64_MAX - 2
+                                                : 0;
+}
+
+static uint64_t rank_of_hold_up(const struct request_record *request) {
+    return max_u64(rank_of_failure(request), request_latency(request));
+}
+
+static bool is_in_outage(const struct search *search, const struct request_record *request) {
+    const struct history *history = search->history;
+    const struct request_tally *tally =
+        &history->requests->groups[history->client_group[request->client]];
+    return tally->longest_outage == search->outage && request->ended > tally->longest_outage_from &&
+           request->due < tally->longest_outage_from + tally->longest_outage;
+}
+
+static bool has_counted_attempt(const struct search *search, const struct request_record *request,
+                                const struct logged_operation *last) {
+    const struct history *history = search->history;
+    const struct logged_operation *counted =
+        figure_witness_operation(history, search->figure, history->client_group[request->client]);
+    return counted != NULL && counted->connection == last->connection &&
+           counted->begun >= request->begun && counted <= last;
+}
+
+/* Of what only a request's last attempt can tell. */
+static uint64_t rank_of_attempt(const struct search *search, const struct request_record *request) {
+    if (!has_own_attempt(request))
+        return 0;
+    const struct logged_operation *last = &search->history->log->operations[request->operation];
+    enum client_action action = search->history->writes[last->write].action;
+    if (search->wanted == WANTS_COUNTED)
+        return has_counted_attempt(search, request, last);
+    if (search->wanted == WANTS_NO_SPACE) /* A full replica may fail a write without saying why. */
+        return last->write == 0 ? 0 : rank_of_failure(request);
+    return last->write != 0 && request->outcome == REQUEST_ANSWERED &&
+           (search->wanted == WANTS_WRITE || action_is(action, ACTION_ADDS | ACTION_DATES));
+}
+
+static uint64_t rank_of(const struct search *search, const struct request_record *request) {
+    bool is_in_faults = request_log_is_in_faults(search->history->requests, request->due);
+    uint64_t latency = request_latency(request);
+    switch (search->wanted) {
+    case WANTS_READ_TIME:
+        return rank_of_time(search, request, request->read_took, latency - request->write_took);
+    case WANTS_WRITE_TIME:
+        return rank_of_time(search, request, request->write_took, latency - request->read_took);
+    case WANTS_READ_ATTEMPT_TIME:
+        return rank_of_time(search, request, request->read_took, request->read_took);
+    case WANTS_WRITE_ATTEMPT_TIME:
+        return rank_of_time(search, request, request->write_took, request->write_took);
+    case WANTS_FAILURE:
+        return rank_of_failure(request);
+    case WANTS_FAILURE_IN_FAULTS:
+        return is_in_faults ? rank_of_hold_up(request) : 0;
+    case WANTS_HOLD_UP:
+        return rank_of_hold_up(request);
+    case WANTS_OUTAGE:
+        return is_in_outage(search, request) ? rank_of_hold_up(request) : 0;
+    case WANTS_UNSENT:
+        return request->was_sent ? request->begun - request->due : UINT64_MAX;
+    case WANTS_ANY:
+        return 1;
+    case WANTS_SUCCESS:
+        return rank_of_failure(request) == 0;
+    case WANTS_SUCCESS_IN_FAULTS:
+        return is_in_faults && rank_of_failure(request) == 0;
+    case WANTS_COUNTED:
+    case WANTS_NO_SPACE:
+    case WANTS_WRITE:
+    case WANTS_UPDATE:
+        return rank_of_attempt(search, request);
+    case WANTS_NONE:
+        break;
+    }
+    return 0;
+}
+
+/* The run's totals of requests leave preloads out, and its totals of attempts do not. */
+static bool is_meant(const struct recording *recording, const struct search *search,
+                     uint32_t index) {
+    const struct client_group *group = &recording->scenario->groups[index];
+    const char *named = recording->result.violation.limit.clients;
+    return named[0] != 0 ? strcmp(named, group->name) == 0
+                         : !group->preloads || search->wanted == WANTS_COUNTED;
+}
+
+/* A metric with a witness has the story of that witness (subject.h). */
+static enum wanted wanted_for(const struct history *history, enum figure figure,
+                              const struct broken_limit *limit) {
+    enum wanted too_low = CONCERNS[figure].too_low;
+    if (limit->bound == BOUND_AT_LEAST)
+        return too_low == WANTS_COUNTED ? WANTS_NONE : too_low;
+    if (limit->bound == BOUND_NO_SAMPLES)
+        return WANTS_FAILURE;
+    return figure_witness_find(history, figure, limit->clients) != NULL ? WANTS_NONE
+                                                                        : CONCERNS[figure].too_high;
 }
 
 static const struct request_record *behind_bound(const struct recording *recording) {
-    const struct request_log *log = recording->history->requests;
-    const struct concern *concern = concern_of(recording->result.violation.limit.figure);
+    const struct broken_limit *limit = &recording->result.violation.limit;
+    const struct history *history = recording->history;
+    const struct request_log *log = history->requests;
+    struct search search = {.history = history, .is_too_low = limit->bound == BOUND_AT_LEAST};
+    if (!figure_find(limit->figure, &search.figure))
+        return NULL;
+    search.wanted = wanted_for(history, search.figure, limit);
+    for (uint32_t i = 0; i < recording->scenario->group_count; i++) {
+        if (is_meant(recording, &search, i))
+            search.outage = max_u64(search.outage, log->groups[i].longest_outage);
+    }
     const struct request_record *best = NULL;
-    for (uint32_t i = 0; concern != NULL && i < log->records.count; i++) {
+    uint64_t best_rank = 0;
+    for (uint32_t i = 0; i < log->records.count; i++) {
         const struct request_record *request = &log->records.items[i];
-        if (is_meant(recording, concern, request) &&
-            (best == NULL || tells_more(concern, request, best)))
+        bool counts = is_meant(recording, &search, history->client_group[request->client]);
+        uint64_t rank = counts ? rank_of(&search, request) : 0;
+        if (rank > best_rank || (best != NULL && rank == best_rank && request->due < best->due)) {
             best = request;
+            best_rank = rank;
+        }
     }
     return best;
 }

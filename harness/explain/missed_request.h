@@ -3,6 +3,7 @@
  *
  *     write_microseconds_p99 is too high    -> the slowest write
  *     availability_permille is too low      -> the first request that failed
+ *     writes_in_doubt is too high           -> the first request with such a write
  *     an objective is missed                -> the first that failed, or else the slowest
  *     restarts is too low                   -> none
  *

@@ -391,18 +391,32 @@ static uint64_t first_fault_at(const struct recording *recording) {
 
 static void tell_counted(struct teller *teller) {
     const struct subject *subject = teller->verdict;
+    if (subject->counted->figure == FIGURE_COUNT)
+        return;
     begin_line(teller, subject->until, &(struct fact){.host = HOST_NONE});
     if (subject->counted->finding != NULL)
         text_append(&teller->lines.texts, "counts that read");
     else
         append_format(&teller->lines.texts, "counts #%u", subject->counted->write);
-    append_format(&teller->lines.texts, " in %s\n",
-                  teller->recording->result.violation.limit.figure);
+    append_format(&teller->lines.texts, " in %s\n", figure_name(subject->counted->figure));
     story_lines_end(&teller->lines, LINE_TURNS);
 }
 
-static void append_violation(const struct recording *recording, struct buffer *to) {
-    struct subject subject = subject_of(recording);
+static void tell_cause(struct teller *teller, const struct harms *harms) {
+    begin_line(teller, teller->verdict->until, &(struct fact){.host = HOST_NONE});
+    text_append(&teller->lines.texts, "the cause: ");
+    size_t size = teller->lines.texts.size;
+    harms_append_cause(harms, teller->verdict->counted, &teller->lines.texts);
+    if (teller->lines.texts.size == size) {
+        story_lines_forget(&teller->lines);
+        return;
+    }
+    text_append(&teller->lines.texts, "\n");
+    story_lines_end(&teller->lines, LINE_TURNS);
+}
+
+static void append_subject(const struct recording *recording, struct subject subject,
+                           const struct harms *harms, struct buffer *to) {
     struct story_options options = {.key = subject.key, .node = HOST_NONE, .until = subject.until};
     struct turning_points *points = turning_points_find(recording, &subject);
     struct subject told = subject;
@@ -424,8 +438,10 @@ static void append_violation(const struct recording *recording, struct buffer *t
     if (recording_misses_bound(recording) && told.id_count == 0)
         told.since = first_fault_at(recording);
     gather_lines(&teller);
-    if (subject.counted != NULL)
+    if (subject.counted != NULL) {
         tell_counted(&teller);
+        tell_cause(&teller, harms);
+    }
     story_lines_append(&teller.lines, FAILURE_LINES_MAX, to);
     story_lines_deinit(&teller.lines);
     turning_points_free(points);
@@ -435,8 +451,16 @@ void story_append_failure(const struct recording *recording, struct buffer *to) 
     if (program_story_append_failure(recording, to))
         return;
     struct missed_request missed = missed_request_of(recording);
-    if (missed.followed != NULL)
+    if (missed.followed != NULL) {
         append_request(recording, &missed, to);
-    else
-        append_violation(recording, to);
+        return;
+    }
+    struct harms harms = harms_of(recording->history);
+    append_subject(recording, subject_of(recording), &harms, to);
+    harms_deinit(&harms);
+}
+
+void story_append_harm(const struct recording *recording, const struct harms *harms, uint32_t index,
+                       struct buffer *to) {
+    append_subject(recording, subject_of_witness(recording, &harms->all.items[index]), harms, to);
 }

@@ -14,6 +14,7 @@
 #ifndef DUNLIN_HARNESS_STORY_H
 #define DUNLIN_HARNESS_STORY_H
 
+#include "harness/explain/harms.h"
 #include "harness/explain/subject.h"
 
 #include <stdio.h>
@@ -34,5 +35,8 @@ void story_append(const struct recording *recording, const struct story_options 
 /* Up to the violation. Of a missed objective or bound: one request that missed it. When the verdict
  * is about no key or request: what nodes and harness said last. */
 void story_append_failure(const struct recording *recording, struct buffer *to);
+/* The story that a broken bound would have, if this harm stood for it. */
+void story_append_harm(const struct recording *recording, const struct harms *harms, uint32_t index,
+                       struct buffer *to);
 
 #endif

@@ -64,6 +64,17 @@ void subject_add_successors(struct subject *subject, const struct recording *rec
     }
 }
 
+static void add_witness(struct subject *subject, const struct history *history,
+                        const struct witness *witness) {
+    subject->counted = witness;
+    if (witness->at != 0)
+        subject->until = witness->at;
+    if (witness->finding != NULL)
+        subject->key = witness->key;
+    subject_add(subject, history, witness->rival);
+    subject_add(subject, history, witness->write);
+}
+
 /* Of a broken bound: one of the operations that its metric has counted. */
 static void add_counted(struct subject *subject, const struct recording *recording) {
     const struct broken_limit *limit = &recording->result.violation.limit;
@@ -72,15 +83,8 @@ static void add_counted(struct subject *subject, const struct recording *recordi
     if (limit->bound != BOUND_AT_MOST || !figure_find(limit->figure, &figure))
         return;
     const struct witness *witness = figure_witness_find(history, figure, limit->clients);
-    if (witness == NULL)
-        return;
-    subject->counted = witness;
-    if (witness->at != 0)
-        subject->until = witness->at;
-    if (witness->finding != NULL)
-        subject->key = witness->key;
-    subject_add(subject, history, witness->rival);
-    subject_add(subject, history, witness->write);
+    if (witness != NULL)
+        add_witness(subject, history, witness);
 }
 
 /* What nodes keep for others of the key when the run fails: the last that was told of each, since
@@ -106,12 +110,12 @@ static void add_hinted(struct subject *subject, const struct recording *recordin
 
 uint32_t subject_discarded_write(const struct subject *subject, const struct recording *recording) {
     const struct violation *violation = &recording->result.violation;
-    enum figure figure;
-    if (violation->oracle == ORACLE_LOST_CONCURRENCY)
-        return violation->writes[0];
-    bool counts_them = figure_find(violation->limit.figure, &figure) &&
-                       (figure == FIGURE_CART_ITEMS_MISSING || figure == FIGURE_UPDATES_DISCARDED);
-    return counts_them && subject->counted != NULL ? subject->counted->write : 0;
+    const struct witness *counted = subject->counted;
+    if (counted == NULL)
+        return violation->oracle == ORACLE_LOST_CONCURRENCY ? violation->writes[0] : 0;
+    bool counts_them =
+        counted->figure == FIGURE_CART_ITEMS_MISSING || counted->figure == FIGURE_UPDATES_DISCARDED;
+    return counts_them ? counted->write : 0;
 }
 
 bool subject_excludes(const struct subject *subject, const struct recording *recording,
@@ -133,5 +137,14 @@ struct subject subject_of(const struct recording *recording) {
                                                       : recording_partition(recording, subject.key);
     if (subject.key != KEY_NONE && subject.id_count == 0 && subject.counted == NULL)
         add_hinted(&subject, recording);
+    return subject;
+}
+
+struct subject subject_of_witness(const struct recording *recording,
+                                  const struct witness *witness) {
+    struct subject subject = {
+        .key = KEY_NONE, .node = HOST_NONE, .until = recording->result.ended.nanoseconds};
+    add_witness(&subject, recording->history, witness);
+    subject.partition = recording_partition(recording, subject.key);
     return subject;
 }

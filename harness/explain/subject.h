@@ -21,6 +21,8 @@ struct subject {
 };
 
 struct subject subject_of(const struct recording *recording);
+/* Whatever the verdict is. The subject borrows the witness. */
+struct subject subject_of_witness(const struct recording *recording, const struct witness *witness);
 /* Nothing happens when it has so many already. */
 void subject_add(struct subject *subject, const struct history *history, uint32_t id);
 /* Adds the writes with which the writers had got their contexts: each one's last of the key, if the

@@ -151,6 +151,55 @@ static void a_bound_on_reads_is_told_by_the_read_that_breaks_it(void **state) {
     }
 }
 
+static void a_stale_read_and_a_lost_write_are_told_with_their_cause(void **state) {
+    (void)state;
+    static const char REQUESTS[] =
+        "name: cause\nduration: 4s\nclients: [{name: web, keys: 1, mix: {get: 1, set: 1}}]\n"
+        "operations: [{at: 1500ms, client: web1, node: n1, set: k0},\n"
+        "             {at: 2000ms, client: web1, node: n3, set: k0},\n"
+        "             {at: 2500ms, client: web1, node: n1, get: k0}]\n"
+        "cluster: {nodes: 4, keyspace: {n: 4, r: 1, w: 1}}\n";
+    static const char *const ROWS[][3] = {
+        {"{at: 1s, for: 2s, kind: partition, groups: [n1 n2, rest]}", "stale_reads",
+         "the cause: R + W is not above N"},
+        {"{at: 1s, for: 2s, kind: partition, groups: [n1 n2, rest]},"
+         "{at: 1200ms, kind: clock_step, nodes: n1 n2, by: 2s}",
+         "stale_reads", "the cause: the nodes' clocks differ, so #1 has a later timestamp than #2"},
+        {"{at: 3s, for: 500ms, kind: disk_wipe, nodes: all}", "writes_lost",
+         "the cause: faults destroyed the disks"}};
+    for (size_t i = 0; i < sizeof ROWS / sizeof ROWS[0]; i++) {
+        char rest[300];
+        (void)snprintf(rest, sizeof rest,
+                       "faults: [%s]\nexpect: {figures: [{figure: %s, at_most: 0}]}\n", ROWS[i][0],
+                       ROWS[i][1]);
+        assert_tells(story_of(REQUESTS, rest),
+                     (const char *[]){"#2 is acknowledged", ROWS[i][1], ROWS[i][2], NULL}, 30);
+    }
+}
+
+/* A refused write and a short outage come first, so the first failure would be the wrong one. */
+static void a_bound_on_requests_follows_one_that_its_metric_counts(void **state) {
+    (void)state;
+    static const char TROUBLES[] =
+        "name: troubles\nduration: 6s\ncluster: {nodes: 1, keyspace: {n: 1}}\n"
+        "faults: [{at: 1s, for: 500ms, kind: crash, nodes: n1},\n"
+        "         {at: 3s, for: 2s, kind: pause, nodes: n1}]\n"
+        "clients: [{name: web, keys: 5, timeout: 300ms, mix: {get: 1, set: 1}}]\n"
+        "operations: [{at: 800ms, client: web1, set: k0}, {at: 1200ms, client: web1, set: k1},\n"
+        "             {at: 2500ms, client: web1, get: k2}, {at: 3100ms, client: web1, set: k3},\n"
+        "             {at: 5500ms, client: web1, get: k4}]\n";
+    static const char *const ROWS[][2] = {{"writes_in_doubt, at_most: 0", "a write of k3"},
+                                          {"outage_milliseconds_max, at_most: 1", "a write of k3"},
+                                          {"reads, at_most: 0", "a read of k2"},
+                                          {"writes, at_most: 0", "a write of k0"},
+                                          {"availability_permille, at_most: 1", "a write of k0"}};
+    for (size_t i = 0; i < sizeof ROWS / sizeof ROWS[0]; i++) {
+        char bound[100];
+        (void)snprintf(bound, sizeof bound, "expect: {figures: [{figure: %s}]}\n", ROWS[i][0]);
+        assert_tells(story_of(TROUBLES, bound), (const char *[]){ROWS[i][1], NULL}, 20);
+    }
+}
+
 static void a_failed_request_is_followed_through_its_retries(void **state) {
     (void)state;
     struct buffer story =
@@ -191,6 +240,8 @@ int main(void) {
         cmocka_unit_test(a_bound_on_an_application_follows_a_case_that_it_counts),
         cmocka_unit_test(a_missing_item_is_told_with_the_write_that_had_not_seen_it),
         cmocka_unit_test(a_bound_on_reads_is_told_by_the_read_that_breaks_it),
+        cmocka_unit_test(a_stale_read_and_a_lost_write_are_told_with_their_cause),
+        cmocka_unit_test(a_bound_on_requests_follows_one_that_its_metric_counts),
         cmocka_unit_test(a_failed_request_is_followed_through_its_retries),
         cmocka_unit_test(an_outage_is_one_line_even_if_its_requests_are_far_apart),
         cmocka_unit_test(a_bound_that_is_about_no_request_leaves_out_the_start_of_the_cluster),
