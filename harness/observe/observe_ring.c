@@ -58,6 +58,21 @@ static void append_lists(struct observer *observer, const struct node *node,
     text_append(&log->value, "]");
 }
 
+/* Only a keyspace with replicas by data centre has these fields. */
+static void append_centres(struct state_log *log, const struct keyspace_config *config) {
+    static const char *const PLACES[QUORUM_PLACES] = {"", "local", "each"};
+    if (config->centres.count == 0)
+        return;
+    append_format(&log->value, ",\"rPlace\":\"%s\",\"wPlace\":\"%s\",\"centres\":{",
+                  PLACES[config->r_place], PLACES[config->w_place]);
+    for (uint32_t i = 0; i < config->centres.count; i++) {
+        text_append(&log->value, i == 0 ? "" : ",");
+        append_json_bytes(&log->value, config->centres.list[i].name);
+        append_format(&log->value, ":%u", config->centres.list[i].n);
+    }
+    text_append(&log->value, "}");
+}
+
 static void append_keyspaces(struct observer *observer, const struct node *node) {
     struct buffer *to = &observer->log.value;
     bool is_listed[KEY_CLASS_PLACES] = {0};
@@ -71,6 +86,7 @@ static void append_keyspaces(struct observer *observer, const struct node *node)
                       "\"linearizable\":%d,\"keyClass\":%u",
                       (int)config->database - SCOPE_DATABASE_0, config->n, config->r, config->w,
                       config->sloppy, config->linearizable, keyspace->key_class);
+        append_centres(&observer->log, config);
         if (!is_listed[keyspace->key_class])
             append_lists(observer, node, keyspace);
         is_listed[keyspace->key_class] = true;
@@ -86,6 +102,7 @@ static uint64_t digest_of_ring(const struct node *node) {
         const struct keyspace_config *config = &node->keyspaces[i].config;
         digest =
             hash_mix(digest, (uint64_t)config->r << 9 | (uint64_t)config->w << 1 | config->sloppy);
+        digest = hash_mix(digest, (uint64_t)config->r_place * QUORUM_PLACES + config->w_place);
     }
     return digest;
 }

@@ -131,9 +131,10 @@ function bothKeyspaces(scene) {
   const sides = titles.map((title, key) => {
     const side = {...scene, key, place: needed(scene.run.place(key, scene.at))};
     const messages = messagesInFlight(side).filter(message => message.isOfKey);
-    return html("div", html("h3.centred", title), ringPicture(side, scene.run.nodes, messages));
+    const picture = ringPicture(side, scene.run.nodes, messages, sidesOf(scene));
+    return html("div", html("h3.centred", title), picture);
   });
-  return [html("div.beside", ...sides), cutSentences(scene)];
+  return [html("div.beside", ...sides), sideLegend(scene, sidesOf(scene)), cutSentences(scene)];
 }
 
 /** @param {Run} run @returns {Step[]} */

@@ -62,6 +62,26 @@ function beliefTable(scene) {
 }
 
 /**
+ * The names of the map's rows and columns. Of very many nodes, some stand for the others.
+ * @param {Run} run
+ * @param {number} size Of the letters
+ * @param {number} top Of the strip that has the truth
+ */
+function beliefLabels(run, size, top) {
+  const font = {"font-size": size};
+  return run.nodes
+    .filter(host => host % Math.ceil(1.2 * size) === 0)
+    .flatMap(host => {
+      const name = shortName(run.name(host));
+      const transform = `translate(${host + 0.5} ${top - size / 3}) rotate(-90)`;
+      return [
+        svg("text", {class: "row", x: -size / 3, y: host + 0.5, ...font}, name),
+        svg("text", {class: "column", transform, ...font}, name),
+      ];
+    });
+}
+
+/**
  * The same table without words, for many nodes.
  * @param {Scene} scene
  * @param {number} chosen
@@ -69,7 +89,9 @@ function beliefTable(scene) {
 function beliefMap(scene, chosen) {
   const {run, at} = scene,
     count = run.nodes.length,
-    head = Math.max(1, count / 24);
+    head = Math.max(1, count / 24),
+    size = count / 26,
+    margin = 3.2 * size;
   /** @type {Record<string, string>} */
   const paths = {alive: "", silent: "", suspect: "", dead: "", unknown: ""};
   for (const host of run.nodes) {
@@ -77,17 +99,19 @@ function beliefMap(scene, chosen) {
     for (const alike of (beliefsOf(scene, host) || "-".repeat(count)).matchAll(/(.)\1*/g))
       paths[BELIEFS[alike[1]][0]] += `M${alike.index} ${host}h${alike[0].length}v1H${alike.index}z`;
   }
+  const top = -1.4 * head - margin;
   const map = svg(
     "svg",
-    {class: "beliefs", viewBox: `0 ${-1.4 * head} ${count} ${count + 1.4 * head}`},
+    {class: "beliefs", viewBox: `${-margin} ${top} ${count + margin} ${count - top}`},
+    ...beliefLabels(run, size, -1.4 * head),
+    svg("text", {class: "row", x: -size / 3, y: -0.9 * head, "font-size": size}, "truth"),
     ...Object.entries(paths).map(([kind, d]) => svg("path", {class: kind, d})),
     svg("rect", {y: chosen, width: count, height: 1}),
   );
   map.onclick = event => {
     const {bottom, width} = map.getBoundingClientRect();
-    scene.pick({
-      node: Math.max(0, count - 1 - Math.floor(((bottom - event.clientY) / width) * count)),
-    });
+    const rowsBelow = Math.floor(((bottom - event.clientY) / width) * (count + margin));
+    scene.pick({node: Math.max(0, count - 1 - rowsBelow)});
   };
   return html(
     "div",

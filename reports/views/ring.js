@@ -2,6 +2,7 @@
 
 /** A message that never arrives is shown for this long. */
 const LOST_MESSAGE_SHOWN = 100e3;
+const SIDES_NAMED_MAX = 4;
 
 /**
  * Each node's part of all copies.
@@ -56,9 +57,11 @@ function messagesInFlight({run, at, key}) {
 
 /** @param {Scene} scene */
 function ringSummary({run, key, place}) {
-  const {n, r, w, linearizable} = place.keyspace;
-  const rule = linearizable ? "by majority" : `R = ${r}, W = ${w}`;
-  const quorums = n === 1 ? "one copy" : `N = ${n}, ${rule}`.replaceAll(" = ", "\u00a0=\u00a0");
+  const {n, r, w, rPlace, wPlace, centres, linearizable} = place.keyspace;
+  const rule = linearizable ? "by majority" : `R = ${rPlace || r}, W = ${wPlace || w}`;
+  const counts = Object.entries(centres ?? {}).map(([centre, count]) => `${count} in ${centre}`);
+  const replicas = `N = ${counts.join(" + ") || n}`;
+  const quorums = n === 1 ? "one copy" : `${replicas}, ${rule}`.replaceAll(" = ", "\u00a0=\u00a0");
   if (place.partition < 0) return html("p.lead", `${place.rows.length} partitions (${quorums}).`);
   return html(
     "p.lead",
@@ -98,6 +101,43 @@ function memberTable(scene, members) {
       ),
     ]),
   );
+}
+
+/**
+ * The nodes of each side, if the network is split so that no link joins two sides or is cut in one.
+ * @param {Scene} scene
+ */
+function sidesOf({run, at}) {
+  const reached = run.nodes.map(host => {
+    const blocked = new Set(run.truth(host, at).blocked);
+    return run.nodes.filter(other => !blocked.has(other));
+  });
+  const sides = reached.filter((side, host) => side[0] === host);
+  const isClean = reached.every(side => `${side}` === `${reached[side[0]]}`);
+  return isClean && sides.length > 1 && sides.flat().length === run.nodes.length ? sides : [];
+}
+
+/** @param {number} side */
+function sideName(side) {
+  return side < 26 ? String.fromCharCode(65 + side) : `${side + 1}`;
+}
+
+/** @param {Scene} scene @param {number[][]} sides */
+function sideLegend(scene, sides) {
+  const items = sides.slice(0, SIDES_NAMED_MAX).map((hosts, side) => {
+    const names = withRanges(hosts.map(host => scene.run.name(host)).join(" "));
+    const centres = [...new Set(hosts.map(host => centreOf(scene, host)))];
+    const where = centres.length === 1 && centres[0] ? ` in ${centres[0]}` : "";
+    const badge = styled(html("b", sideName(side)), {background: sideColour(side)});
+    return html("span", badge, ` ${clipped(names, 60)}${where}`);
+  });
+  const more = sides.length > SIDES_NAMED_MAX && `and ${sides.length - SIDES_NAMED_MAX} more`;
+  return sides.length > 0 && html("p.sides", "The network is split:", ...items, more);
+}
+
+/** @param {number} side */
+function sideColour(side) {
+  return ["#c0282d", "#1d2433", "#6b3fa0", "#8a5a00"][side % 4];
 }
 
 /**
@@ -154,16 +194,18 @@ function ringView(scene) {
     (a, b) => centreOf(scene, a).localeCompare(centreOf(scene, b)) || a - b,
   );
   const messages = messagesInFlight(scene),
-    moves = movesOf(place);
+    moves = movesOf(place),
+    sides = sidesOf(scene);
   const takers = [...new Set(moves.flatMap(move => move.joining))];
   return [
     ringSummary(scene),
     html(
       "div.beside",
-      ringPicture(scene, members, messages),
+      ringPicture(scene, members, messages, sides),
       html(
         "div",
         memberTable(scene, members),
+        sideLegend(scene, sides),
         cutSentences(scene),
         moves.length > 0 &&
           html(

@@ -2,7 +2,8 @@
 // partitions that move, and the nodes with their values and messages.
 
 const RING_NAMES_MAX = 12,
-  RING_MESSAGES_MAX = 60;
+  RING_MESSAGES_MAX = 60,
+  CLIENT_LETTERS_MAX = 28;
 
 /** @param {number} turn @param {number} radius */
 function onCircle(turn, radius) {
@@ -85,16 +86,36 @@ function ringValue({run, at, key}, host) {
   );
 }
 
-/** @param {Scene} scene @param {number} host @param {Seat} seat */
-function ringNode(scene, host, {x, y, size}) {
+/**
+ * What is wrong with a node, or else on which side of a split it is.
+ * @param {string} state
+ * @param {number} side -1: the network has no sides
+ * @param {Seat} seat
+ */
+function ringBadge(state, side, {x, size}) {
+  // All nodes of a split have a badge, and one on top would cover the value of the node above.
+  const corner = side < 0 ? "16 -16" : `${x < -1 ? -21 : 21} -8`;
+  const transform = size > 10 ? `translate(${corner})` : `scale(${size / 8})`;
+  const sign = {down: "M-3-3l6 6m0-6l-6 6", paused: "M-2-3v6m4 0v-6"}[state];
+  if (!sign && side >= 0)
+    return svg(
+      "g",
+      {transform, class: "badge side"},
+      svg("circle", {r: 8, fill: sideColour(side)}),
+      svg("text", {class: "light", "font-size": 10}, sideName(side)),
+    );
+  const mark = svg("path", {d: sign ?? "M-4 0h8"});
+  return state !== "up" && svg("g", {transform, class: "badge"}, svg("circle", {r: 8}), mark);
+}
+
+/** @param {Scene} scene @param {number} host @param {Seat} seat @param {number} side */
+function ringNode(scene, host, {x, y, size}, side) {
   const {run, at, place} = scene;
   const {state} = run.truth(host, at),
     role = roleOf(place, host),
     hasName = size > 10;
   const isFaded = state === "down" || state === "paused",
     name = shortName(run.name(host));
-  const sign = {down: "M-3-3l6 6m0-6l-6 6", paused: "M-2-3v6m4 0v-6"}[state] ?? "M-4 0h8";
-  const badge = hasName ? "translate(16 -16)" : `scale(${size / 8})`;
   return svg(
     "g",
     {transform: `translate(${x} ${y})`, class: "seat", "data-host": host},
@@ -105,8 +126,7 @@ function ringNode(scene, host, {x, y, size}) {
     svg("circle", {r: size, fill: isFaded ? "#9aa3b5" : nodeColour(host)}),
     hasName && svg("text", {class: "light", "font-size": name.length > 3 ? 11 : 13}, name),
     hasName && ringValue(scene, host),
-    state !== "up" &&
-      svg("g", {transform: badge, class: "badge"}, svg("circle", {r: 8}), svg("path", {d: sign})),
+    ringBadge(state, side, {x, y, size}),
   );
 }
 
@@ -130,9 +150,28 @@ function ringMessage(from, to, progress, kind) {
   );
 }
 
-/** @param {Scene} scene @param {Map<number, Seat>} seats */
-function ringCuts({run, at}, seats) {
-  const named = new Map([...seats].filter(([, seat]) => seat.size > 10));
+/**
+ * A wall from the middle of the ring between each two neighbours on different sides.
+ * @param {Map<number, Seat>} named
+ * @param {(host: number) => number} sideOf
+ */
+function ringWalls(named, sideOf) {
+  const around = [...named]
+    .map(([host, {x, y}]) => ({side: sideOf(host), turn: Math.atan2(x, -y) / (2 * Math.PI)}))
+    .sort((a, b) => a.turn - b.turn);
+  const walls = around.map(({side, turn}, i) => {
+    const next = around[i + 1] ?? around[0];
+    return side === next.side ? "" : `M0 0L${onCircle(turn + clockwise(turn, next.turn) / 2, 131)}`;
+  });
+  return svg("path", {class: "cut", d: walls.join("")});
+}
+
+/**
+ * Single links that are cut, where the network has no sides.
+ * @param {Scene} scene
+ * @param {Map<number, Seat>} named
+ */
+function ringCuts({run, at}, named) {
   const lines = [...named].flatMap(([host, from]) =>
     run.truth(host, at).blocked.map(other => {
       const to = named.get(other);
@@ -189,17 +228,23 @@ function ringClient(scene, seats) {
     seat = request && seats.get(request.coordinator);
   if (!request || !seat) return undefined;
   const [kind, answer] = request.answer ?? ["waiting", "waits \u2026"];
-  const x = seat.x > 1 ? 188 : -188,
+  const lines = [scene.run.name(request.client), request.question, answer].map(words =>
+    clipped(words, CLIENT_LETTERS_MAX),
+  );
+  // The box grows as far as the ring allows, and then its letters shrink.
+  const letters = Math.max(...lines.map(words => words.length)),
+    width = Math.max(110, Math.min(150, 14 + 8.5 * letters));
+  const x = (seat.x > 1 ? 1 : -1) * (243 - width / 2),
     y = seat.y > 1 ? 174 : -174,
-    corner = {x: 0.74 * x, y: 0.87 * y, size: 6};
-  const lines = [scene.run.name(request.client), request.question, answer];
+    corner = {x: Math.sign(x) * 139, y: 0.87 * y, size: 6};
+  const font = {"font-size": Math.min(13, (width - 14) / (0.65 * letters))};
   return svg(
     "g",
     {class: "client " + kind},
     ringMessage(corner, seat, 1, "request"),
     request.answer && ringMessage(seat, corner, 1, "answer"),
-    svg("rect", {x: x - 55, y: y - 28, width: 110, height: 56, rx: 8}),
-    ...lines.map((words, i) => svg("text", {x, y: y + 17 * (i - 1)}, clipped(words, 12))),
+    svg("rect", {x: x - width / 2, y: y - 28, width, height: 56, rx: 8}),
+    ...lines.map((words, i) => svg("text", {x, y: y + 17 * (i - 1), ...font}, words)),
   );
 }
 
@@ -219,14 +264,17 @@ function ringKey(turn) {
  * @param {Scene} scene
  * @param {number[]} members
  * @param {ReturnType<typeof messagesInFlight>} messages
+ * @param {number[][]} sides
  */
-function ringPicture(scene, members, messages) {
+function ringPicture(scene, members, messages, sides) {
   const {place} = scene,
     walk = walkOf(scene),
     owners = place.rows.map(ownersOf);
   const centres = ringCentres(scene, members);
   const isEven = walk.length === 0 || centres.length > 0 || members.length > RING_NAMES_MAX;
   const seats = isEven ? evenSeats(place, members) : seatsAtTokens(place, members, walk);
+  const named = new Map([...seats].filter(([, seat]) => seat.size > 10));
+  const sideOf = (/** @type {number} */ host) => sides.findIndex(side => side.includes(host));
   return svg(
     "svg",
     {class: "ring", viewBox: "-245 -204 490 408", role: "img", "aria-label": "The ring"},
@@ -243,10 +291,10 @@ function ringPicture(scene, members, messages) {
       "moving",
     ),
     ...ringTokens(scene, members),
+    sides.length ? ringWalls(named, sideOf) : ringCuts(scene, named),
     ...(isEven ? centres : ringSpokes(seats)),
     ringWalk(place, walk),
     ringClient(scene, seats),
-    ringCuts(scene, seats),
     ...messages
       .slice(0, RING_MESSAGES_MAX)
       .reverse()
@@ -264,7 +312,7 @@ function ringPicture(scene, members, messages) {
           )
         );
       }),
-    ...[...seats].map(([host, seat]) => ringNode(scene, host, seat)),
+    ...[...seats].map(([host, seat]) => ringNode(scene, host, seat, sideOf(host))),
     place.partition >= 0 && ringKey(place.partition / place.rows.length),
   );
 }

@@ -6,7 +6,8 @@
  *   value: string]} Sibling Of a numbered write, `value` is only the sum of its increments.
  * @typedef {{clock: string, record: number, count: number, siblings: Sibling[]}} Copy
  * @typedef {{prefix: string, database: number, n: number, r: number, w: number, sloppy: number,
- *   linearizable: number, keyClass: number, lists?: number[][]}} Keyspace
+ *   linearizable: number, keyClass: number, lists?: number[][],
+ *   centres?: Record<string, number>, rPlace?: string, wPlace?: string}} Keyspace
  * @typedef {{begun: number, phase: string, roots: number, trees: number, leaves: number,
  *   keys: number, sent: number[], held: number[], found: number[]}} Session `begun`: nanoseconds
  * @typedef {{level: number, count: number, bytes: number,
