@@ -1,12 +1,14 @@
-// The six challenges, by the names of their scenarios. A goal asks the oracles' findings and the
-// run's metrics, never the clicks, so any way to a goal counts.
-
+// The six challenges, by the names of their scenarios. A goal asks what has happened in the run,
+// never for the clicks. So any way to its lesson counts, and no other way to the same symptom does.
 /**
- * @typedef {Answer & {run: Run, seed: string}} Played
+ * @typedef {Answer & {run: Run, seed: string, changes: string[]}} Played `changes`: see Draft
  * @typedef {number | null | undefined | false} Reached The time, if a goal is reached at all
  * @typedef {{title: string, task: string, hint: string, lesson: string,
  *   goals: [words: string, reached: (played: Played) => Reached][]}} Challenge
  */
+
+/** The messages in which anti-entropy sends values (engine/cluster/peer_kind_table.h). */
+const TREE_DATA = /^tree (entries|sync)/;
 
 /** @param {Played} played */
 function acknowledgedWrites({operations}) {
@@ -28,42 +30,17 @@ function missedWrites(played, replicas) {
   return acknowledgedWrites(played).filter(one => unreachableReplicas(run, one).length >= replicas);
 }
 
-/** @param {Played} played */
-function writesOnFallbacks(played) {
-  return missedWrites(played, 2).filter(({key, at}) => {
-    const {n = 0, w = 0} = played.run.place(key, at)?.keyspace ?? {};
-    return w > n - 2;
-  });
-}
-
-/**
- * A keeper drops a hint once the replica has confirmed it.
- * @param {Played} played
- */
-function hintsHandedOver(played) {
-  const {run, data} = played;
-  const drops = data.facts.filter(fact => fact[2] === FACT.hint && fact[6].length === 0);
-  const ends = writesOnFallbacks(played).map(write => {
-    const later = drops.filter(([at, , , , , key]) => at > write.at && key === write.key);
-    const dropFor = (/** @type {number} */ host) => later.find(fact => fact[4] === host)?.[0];
-    return Math.max(...unreachableReplicas(run, write).map(host => dropFor(host) ?? Infinity));
-  });
-  return data.figures.hints_delivered > 0 && Math.min(...ends);
+/** @param {Run} run @param {number} host @param {number} key @param {number} at */
+function writesHeld(run, host, key, at) {
+  return run.value("copy", at, host, key)?.siblings.map(sibling => sibling[4]) ?? [];
 }
 
 /** @param {Played} played */
-function treeRepaired({run, data}) {
-  const sessions = run.tracks("repair").flatMap(track => track.samples);
-  const first = Math.min(...sessions.filter(one => one.value.keys > 0).map(one => one.from));
-  return data.figures.tree_keys_synced > 0 ? first : Infinity;
-}
-
-/** @param {Played} played */
-function staleDespiteOverlap({run, operations}) {
-  return operations.find(({isStale, key, at}) => {
-    const keyspace = isStale && run.place(key, at)?.keyspace;
+function staleDespiteOverlap({run, harms}) {
+  return harms.find(({kind, key, at, isByClock}) => {
+    const keyspace = kind === "stale read" && !isByClock && run.place(key, at)?.keyspace;
     return keyspace && keyspace.r + keyspace.w > keyspace.n;
-  })?.until;
+  })?.at;
 }
 
 /** @param {Played} played */
@@ -71,44 +48,159 @@ function siblingsRead({operations}) {
   return operations.find(one => one.values.length > 1)?.until;
 }
 
-/** @param {Played} played */
+/**
+ * A causal write resolves siblings if it has read them, and no other write is left beside it.
+ * @param {Played} played
+ */
 function siblingsResolved(played) {
-  const reads = played.operations.filter(one => one.values.length > 1);
-  const merge = acknowledgedWrites(played).find(
-    ({command, client, at}) =>
-      command === "DSET" && reads.some(read => read.client === client && read.until === at),
+  const writes = acknowledgedWrites(played);
+  /** @type {Map<number, Set<number>>} All that each write supersedes */
+  const pasts = new Map();
+  return writes.find(({write, command, client, key, at, until}) => {
+    const others = writes.filter(one => one.key === key && one.at < (until ?? at));
+    const read = played.operations.find(one => one.client === client && one.until === at);
+    const seen = ["DSET", "DDEL"].includes(command)
+      ? (read?.values ?? [])
+      : others.map(one => one.write);
+    const past = new Set([write, ...seen.flatMap(id => [id, ...(pasts.get(id) ?? [])])]);
+    pasts.set(write, past);
+    return command === "DSET" && seen.length > 1 && others.every(one => past.has(one.write));
+  })?.until;
+}
+
+/**
+ * The acknowledged writes for which a fallback has stood in, with the challenge's own N and W.
+ * @param {Played} played
+ */
+function writesOnFallbacks(played) {
+  const {run, data} = played;
+  return missedWrites(played, 2).filter(({write, key, at, until}) => {
+    const {keyspace, fallbacks} = run.place(key, at) ?? {};
+    const standsIn = (/** @type {FactRow} */ [when, , kind, host, , , ids]) =>
+      kind === FACT.hint &&
+      when <= (until ?? at) &&
+      fallbacks?.includes(host) &&
+      ids.includes(write);
+    return keyspace?.n === 3 && keyspace.w === 2 && data.facts.some(standsIn);
+  });
+}
+
+/**
+ * When a keeper has sent its hint of this write to the replica, and has dropped it since.
+ * @param {FactRow[]} facts
+ * @param {Operation} operation
+ * @param {number} replica
+ */
+function handoverTime(facts, {write, key}, replica) {
+  const own = facts.filter(fact => fact[5] === key && fact[4] === replica);
+  const ends = own
+    .filter(([, , kind, , , , ids]) => kind === FACT.hint && ids.includes(write))
+    .map(([kept, , , keeper]) => {
+      const later = own.filter(([at, , , host]) => host === keeper && at > kept);
+      const drop =
+        later.find(([, , kind, , , , ids]) => kind === FACT.hint && !ids.length)?.[0] ?? 0;
+      const hasArrived = later.some(
+        ([, arrives, kind, , , , ids]) =>
+          kind === FACT.message && ids.includes(write) && 0 <= arrives && arrives <= drop,
+      );
+      return hasArrived ? drop : Infinity;
+    });
+  return Math.min(...ends);
+}
+
+/** @param {Played} played */
+function hintsHandedOver(played) {
+  const {run, data} = played;
+  const ends = writesOnFallbacks(played).map(write =>
+    Math.max(...unreachableReplicas(run, write).map(host => handoverTime(data.facts, write, host))),
   );
-  return played.data.figures.siblings_at_end_max === 1 && merge?.until;
+  return Math.min(...ends);
+}
+
+/** @param {Played} played */
+function replicaLacksWrite(played) {
+  const {run} = played;
+  const wipe = run.wipes.find(({at, host}) =>
+    run.keys.some(key => writesHeld(run, host, key, at).length > 0),
+  );
+  return Math.min(missedWrites(played, 1)[0]?.until ?? Infinity, wipe?.at ?? Infinity);
+}
+
+/**
+ * When anti-entropy has brought a key to a replica, and no replica is behind any more.
+ * @param {Played} played
+ */
+function treeRepaired({run, data}) {
+  const arrivals = data.facts.filter(fact => fact[2] === FACT.message && TREE_DATA.test(fact[7]));
+  return data.facts.find(([at, , kind, host, , key, ids]) => {
+    if (kind !== FACT.holds || ids.length === 0) return false;
+    const isFromTree = arrivals.some(
+      ([, arrives, , , to]) => to === host && arrives >= 0 && arrives <= at && at < arrives + 1e3,
+    );
+    const hasAll = (/** @type {number} */ replica) => {
+      const held = writesHeld(run, replica, key, at + 1);
+      return held.length === ids.length && ids.every(id => held.includes(id));
+    };
+    // A node that joins gets its keys in the same messages, but had not fallen behind.
+    const replicas = run.place(key, at)?.present ?? [];
+    return isFromTree && replicas.includes(host) && replicas.every(hasAll);
+  })?.[0];
 }
 
 /**
  * The tries to take a lock that another client had been granted, and that nobody had released.
  * @param {Played} played
-  */
+ */
 function lockContests({operations}) {
   const tries = operations.filter(({command}) => command === "SET NX");
   return tries.flatMap(grant => {
     if (grant.end !== "done") return [];
-    const isOwn = (/** @type {Operation} */ one) => one.client === grant.client;
     const release = operations.find(
-      one => one.key === grant.key && one.command === "DEL" && one.at > grant.at,
+      ({key, command, at, end}) =>
+        key === grant.key && command === "DEL" && at > grant.at && end !== "failed",
     );
     return tries
-      .filter(one => one.key === grant.key && !isOwn(one))
-      .filter(one => grant.at <= one.at && one.at < (release?.at ?? Infinity));
+      .filter(one => one.key === grant.key && one.client !== grant.client)
+      .filter(one => grant.at <= one.at && one.at < (release?.at ?? Infinity))
+      .map(rival => ({grant, rival}));
   });
 }
 
 /** @param {Played} played */
-function lockGrantedTwice(played) {
-  const second = lockContests(played).find(one => one.end === "done");
-  return played.data.figures.locks_held_twice > 0 && second?.until;
+function lockWithstood(played) {
+  const {run} = played;
+  return lockContests(played).find(({rival: {end, key, at}}) => {
+    const isHit = (/** @type {number} */ host) => {
+      const {state, blocked} = run.truth(host, at);
+      return state !== "up" || blocked.length > 0 || clockOffset(run, host, at) !== 0;
+    };
+    return end === "declined" && run.place(key, at)?.replicas.some(isHit);
+  })?.rival.until;
 }
 
-/** @param {Played} played */
-function lockWithstood(played) {
-  const attacked = played.data.facts.find(fact => fact[2] === FACT.fault)?.[0] ?? Infinity;
-  return lockContests(played).find(one => one.at > attacked && one.end === "declined")?.until;
+/**
+ * Wiped disks can lose a lock too, so most replicas must have kept it through each wipe.
+ * @param {Played} played
+ */
+function leaseEndedByClocks(played) {
+  const {run, data} = played;
+  const contest = lockContests(played).find(({grant: {write, key, at: from}, rival: {end, at}}) => {
+    const replicas = run.place(key, at)?.replicas ?? [];
+    const isKept = (/** @type {number} */ when) =>
+      2 * replicas.filter(host => writesHeld(run, host, key, when + 1).includes(write)).length >
+      replicas.length;
+    const hasJumped = (/** @type {number} */ when) =>
+      replicas.some(host => clockOffset(run, host, when) > clockOffset(run, host, from));
+    const isBetween = (/** @type {number} */ when) => from < when && when < at;
+    return (
+      end === "done" &&
+      data.facts.some(
+        ([when, , kind]) => kind === FACT.fault && isBetween(when) && hasJumped(when),
+      ) &&
+      run.wipes.every(wipe => !isBetween(wipe.at) || isKept(wipe.at))
+    );
+  });
+  return data.figures.locks_held_twice > 0 && contest?.rival.until;
 }
 
 /** @type {Record<string, Challenge>} */
@@ -144,7 +236,7 @@ const CHALLENGES = {
     goals: [
       [
         "The last copy of an acknowledged write is gone",
-        ({operations}) => Math.min(...operations.map(one => one.lostAt ?? Infinity)),
+        ({harms}) => harms.find(({kind}) => kind.startsWith("lost"))?.at,
       ],
     ],
     hint: "The others soon refill a wiped replica. Kill all three first, and then wipe them.",
@@ -173,11 +265,8 @@ const CHALLENGES = {
     title: "Merkle repair",
     task: "Hints and read repair are off. Let a replica fall behind, and catch up all the same.",
     goals: [
-      [
-        "A replica lacks a write",
-        played => Math.min(missedWrites(played, 1)[0]?.until ?? Infinity, treeRepaired(played)),
-      ],
-      ["Anti-entropy repairs the key", treeRepaired],
+      ["A replica lacks a write", replicaLacksWrite],
+      ["Anti-entropy repairs the key, and no replica is left behind", treeRepaired],
     ],
     hint: "Kill a replica, write through another node, restart the replica, and wait.",
     lesson:
@@ -186,10 +275,10 @@ const CHALLENGES = {
   },
   play_lock: {
     title: "One lock, two holders",
-        task: "Each node has a client. Try to make two of them hold the same lock.",
+    task: "Each node has a client. Make two of them hold the same lock, and spare the disks.",
     goals: [
-      ["The lock is refused to a rival, also after a fault", lockWithstood],
-      ["The lock is granted twice", lockGrantedTwice],
+      ["The lock is refused to a rival while a fault hits a replica", lockWithstood],
+      ["Wrong clocks let the rival in", leaseEndedByClocks],
     ],
     hint:
       "A split will not do, nor will one wrong clock, but the lease lasts only 50 minutes. Take " +
@@ -197,7 +286,7 @@ const CHALLENGES = {
     lesson:
       "A majority agrees on each grant, and a node whose clock stands alone steps aside. But " +
       "several wrong clocks end a lease early, so guard what matters with fencing tokens.",
-},
+  },
 };
 
 /** @param {string} name Of a scenario, so perhaps a stranger's */

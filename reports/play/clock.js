@@ -118,9 +118,15 @@ class Clock {
     update("now", timeText(this.now));
     update("play", this.isRunning() ? "Pause" : this.now < this.end ? "Play" : "Run on");
     const shown = this.entries.filter(({at}) => from <= at && at < from + span);
-    const marks = shown
-      .filter(({kind}, i) => kind === "fault" || i % Math.ceil(shown.length / MARKS_MAX) === 0)
-      .map(({at, kind}) => styled(html("i." + kind), {left: `${(100 * (at - from)) / span}%`}));
+    // Each place has one mark, in which a harm or a fault takes precedence.
+    const places = new Map(
+      [...shown, ...shown.filter(one => one.kind === "fault" || one.harm !== undefined)].map(
+        one => [Math.round((MARKS_MAX * (one.at - from)) / span), one.kind],
+      ),
+    );
+    const marks = [...places].map(([place, kind]) =>
+      styled(html("i." + kind), {left: `${(100 * place) / MARKS_MAX}%`}),
+    );
     update("marks", ...marks);
     update("journal", ...journalRows(this.entries, this.now));
     update("latest", byId("journal").querySelector("li:not(.repair)")?.cloneNode(true));

@@ -1,7 +1,8 @@
 // The controls that act on the cluster. The views are drawn anew in each frame, so all that can be
 // clicked or focused lies outside them, even the buttons over the ring's nodes.
 
-const KEYS_OFFERED = 50;
+const KEYS_OFFERED = 1000,
+  REPLICAS_OFFERED = 8;
 
 /** @type {Record<string, (node: string) => Yaml>} By the ids of their buttons */
 const FAULT_BUTTONS = {
@@ -40,6 +41,55 @@ function showFirst(...ids) {
   if (hadFocus) shown.focus();
 }
 
+/** @param {number} first @param {number} last */
+function numbers(first, last) {
+  return Array.from({length: last - first + 1}, (_, i) => [first + i]);
+}
+
+/**
+ * One choice of N, or one for each data centre. They stay in place, and so keep the focus.
+ * @param {Keyspace} keyspace
+ * @param {string[]} centres Of each founder
+ */
+function offerReplicas(keyspace, centres) {
+  const names = keyspace.centres ? [...new Set(centres.filter(Boolean))] : [""];
+  const idOf = (/** @type {number} */ i) => (keyspace.centres ? `n-${i}` : "n");
+  const shown = allOf("#replicas select").map(one => one.dataset.centre);
+  if (JSON.stringify(shown) !== JSON.stringify(names))
+    byId("replicas").replaceChildren(
+      ...names.map((centre, i) => {
+        const select = Object.assign(html("select"), {id: idOf(i)});
+        select.dataset.centre = centre;
+        return html("label", centre ? `N in ${centre} ` : "N ", select);
+      }),
+    );
+  names.forEach((centre, i) => {
+    const count = keyspace.centres ? (keyspace.centres[centre] ?? 0) : keyspace.n;
+    const most = Math.min(
+      REPLICAS_OFFERED,
+      centres.filter(one => !centre || one === centre).length,
+    );
+    offer(idOf(i), numbers(count < keyspace.n ? 0 : 1, Math.max(most, count)), count);
+  });
+}
+
+/** @param {Plan} plan @param {number} key */
+function keyName({groups}, key) {
+  const {
+    prefix = "k",
+    firstKey = 0,
+    database = 0,
+  } = groups.find(one => groupHasKey(one, key)) ?? {};
+  return prefix + (key - firstKey) + (database ? `@${database}` : "");
+}
+
+/** @param {Plan} plan @param {string} name */
+function keyNamed(plan, name) {
+  return plan.groups
+    .map(group => ({group, key: group.firstKey + parseInt(name.slice(group.prefix.length))}))
+    .find(({group, key}) => groupHasKey(group, key) && keyName(plan, key) === name)?.key;
+}
+
 class Desk {
   /** @param {Playground} page */
   constructor(page) {
@@ -52,13 +102,17 @@ class Desk {
     for (const [id, faultOf] of Object.entries(FAULT_BUTTONS))
       byId(id).onclick = () => this.inject(faultOf(page.played.run.name(this.node)));
     for (const one of allOf("[data-send]")) one.onclick = () => this.send(one.dataset.send ?? "");
-    for (const name of ["kind", "n", "r", "w"]) byId(name).onchange = () => this.configure(name);
+    byId("settings").onchange = ({target}) => this.configure(/** @type {HTMLElement} */ (target));
+    byId("key").onchange = () => this.chooseKey(control("key").value);
     for (const box of allOf("[data-demand]"))
       box.onchange = () => {
         const {checked, dataset} = box;
         page.rewrite(draft => draft.demand(dataset.demand ?? "", checked));
       };
-    byId("grow").onclick = () => page.act(draft => draft.addNode(), 500e3);
+    byId("grow").onclick = () => {
+      const {node} = this;
+      page.act(draft => draft.addNode(node), 500e3);
+    };
     byId("split").onclick = () => this.chooseSide(new Set());
     byId("split-cancel").onclick = () => this.chooseSide(undefined);
     byId("split-apply").onclick = () => {
@@ -84,17 +138,31 @@ class Desk {
     return this.page.played.run.place(this.page.key, 0)?.keyspace;
   }
 
-  /** @param {string} name */
-  configure(name) {
+  /** @param {string} choice A key's number, or "other" */
+  chooseKey(choice) {
+    const {page} = this;
+    if (choice !== "other") return page.chooseKey(+choice);
+    const name = prompt("Which key?")?.trim(),
+      key = keyNamed(page.played.plan, name ?? "");
+    page.enqueue(async () => {
+      if (name && key === undefined)
+        throw new Error(`No client of this scenario uses the key “${clipped(name, 40)}”.`);
+    });
+    if (key !== undefined) page.chooseKey(key);
+  }
+
+  /** @param {HTMLElement} select */
+  configure({id: name, dataset: {centre = ""}}) {
     const {value} = control(name);
     this.page.rewrite(draft => {
       const keyspace = this.keyspace();
       if (!keyspace) return;
       const id = `${draft.tree.name} ${keyspace.database} ${keyspace.prefix}`;
-      const settings = {r: keyspace.r, w: keyspace.w, ...keyspaceEntry(draft.tree, keyspace)};
+      const settings = {...keyspaceEntry(draft.tree, keyspace), ...quorumsOf(draft.tree, keyspace)};
       if (!keyspace.linearizable) this.former.set(id, settings);
       if (name === "kind") draft.setKind(keyspace, value, this.former.get(id) ?? settings);
-      else draft.setQuorum(keyspace, name, value);
+      else if (name === "r" || name === "w") draft.setQuorum(keyspace, name, value);
+      else draft.setReplicas(keyspace, centre, +value);
     });
   }
 
@@ -121,7 +189,7 @@ class Desk {
    * @param {Played} played
    * @param {number} key
    */
-  load({run, plan, tree, data}, key) {
+  load({run, plan, tree, data, harms}, key) {
     this.node = Math.min(this.node, data.nodes - 1);
     for (const id of ["nodes", "seats"]) {
       if (byId(id).textContent === run.nodes.map(host => run.name(host)).join("")) continue;
@@ -130,29 +198,30 @@ class Desk {
       for (const one of id === "seats" ? buttons : []) one.tabIndex = -1;
       byId(id).replaceChildren(...buttons);
     }
-    const names = {[key]: data.keys[key] ?? "k0"};
-    for (const {prefix, firstKey, keys, database} of plan.groups)
-      for (let i = 0; i < Math.min(keys, KEYS_OFFERED); i++)
-        names[firstKey + i] = prefix + i + (database ? `@${database}` : "");
-    offer("key", Object.entries(names), key);
+    const keys = new Set([key, ...harms.map(harm => harm.key).slice(0, KEYS_OFFERED)]);
+    for (const {firstKey, keys: count} of plan.groups)
+      for (let i = 0; i < Math.min(count, KEYS_OFFERED); i++) keys.add(firstKey + i);
+    const names = [...keys].sort((a, b) => a - b).map(one => [one, keyName(plan, one)]);
+    const hasMore = plan.groups.some(group => group.keys > KEYS_OFFERED);
+    offer("key", hasMore ? [["other", "another …"], ...names] : names, key);
     const group = tree.clients?.[plan.groups.findIndex(one => groupHasKey(one, key))];
     byId("lock-commands").hidden = group?.application !== "lock";
     byId("commands").hidden = group?.application === "lock";
     for (const box of allOf("[data-demand]"))
       box.checked = tree.expect?.[box.dataset.demand ?? ""] === "checked";
-    this.loadKeyspace(tree, Math.min(8, tree.cluster?.founders ?? data.nodes));
+    this.loadKeyspace(tree, plan.centres.slice(0, tree.cluster?.founders));
   }
 
-  /** @param {Yaml} tree @param {number} replicasMax */
-  loadKeyspace(tree, replicasMax) {
+  /** @param {Yaml} tree @param {string[]} centres Of each founder */
+  loadKeyspace(tree, centres) {
     const keyspace = this.keyspace();
     if (!keyspace) return;
-    const upTo = (/** @type {number} */ length) => Array.from({length}, (_, i) => [i + 1]);
     const kinds = Object.keys(KEYSPACE_KINDS).map(kind => [kind]);
     offer("kind", kinds, kindOfKeyspace(tree, keyspace));
-    offer("n", upTo(Math.max(replicasMax, keyspace.n)), keyspace.n);
-    offer("r", upTo(keyspace.n), keyspace.r);
-    offer("w", upTo(keyspace.n), keyspace.w);
+    offerReplicas(keyspace, centres);
+    const words = [...(keyspace.centres ? ["local", "each"] : []), "all"].map(word => [word]);
+    for (const [name, value] of Object.entries(quorumsOf(tree, keyspace)))
+      offer(name, [...numbers(1, keyspace.n), ...words], value);
     for (const one of allOf("#r, #w, .causal")) one.disabled = keyspace.linearizable > 0;
   }
 
@@ -165,7 +234,9 @@ class Desk {
     const rank = place?.replicas[0] === this.node ? "the key's first" : "a";
     const isOutside = place && !place.ring.members.includes(this.node);
     const standing = isOutside ? "not a member" : role && `${rank} ${role}`;
-    update("chosen", `${run.name(this.node)} is ${state}`, standing && `, and ${standing}`);
+    const centre = this.page.played.plan.centres[this.node];
+    const name = run.name(this.node) + (centre && ` in ${centre}`);
+    update("chosen", `${name} is ${state}`, standing && `, and ${standing}`);
     update("skew", clockNote(run, this.node, at));
     update("through", run.name(this.node));
     showFirst(...(state === "down" ? ["restart", "reboot"] : ["reboot", "restart"]));
@@ -188,13 +259,24 @@ class Desk {
   }
 }
 
-/** @param {Run} run @param {number} host @param {number} now */
-function clockNote(run, host, now) {
+/**
+ * How far faults have set a node's clock ahead by then, in seconds.
+ * @param {Run} run
+ * @param {number} host
+ * @param {number} now
+ */
+function clockOffset(run, host, now) {
   let seconds = 0;
   for (const [at, , kind, , , , , text] of run.data.facts) {
     const step = kind === FACT.fault && at <= now && text.match(/clock of (.*) by (-?\d+) ms$/);
     if (step && step[1].split(" ").includes(run.name(host))) seconds += +step[2] / 1000;
   }
+  return seconds;
+}
+
+/** @param {Run} run @param {number} host @param {number} now */
+function clockNote(run, host, now) {
+  const seconds = clockOffset(run, host, now);
   const size =
     seconds % 3600 ? `${countText(Math.abs(seconds))} s` : `${Math.abs(seconds) / 3600} h`;
   return seconds !== 0 && `Its clock has been set ${size} ${seconds > 0 ? "ahead" : "back"}.`;

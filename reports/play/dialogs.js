@@ -5,9 +5,17 @@ function dialog(id) {
   return /** @type {any} */ (byId(id));
 }
 
+/**
+ * A scenario's name needs no quotes, but one that begins with a dash would be taken for an option.
+ * @param {string} name
+ */
+function fileNameOf(name) {
+  return `${name.replace(/^-+/, "") || "scenario"}.yaml`;
+}
+
 /** @param {Played} played */
 function downloadScenario({text, seed, hash, release, data}) {
-  const name = `${data.scenario}.yaml`,
+  const name = fileNameOf(data.scenario),
     body = text.replace(/^# (dunlin-sim run .* gives the hash|release:) .*\n/gm, "").trimEnd();
   const command = `# dunlin-sim run ${name} --seed ${seed} --jsonl gives the hash ${hash}`;
   const href = URL.createObjectURL(new Blob([`${body}\n${command}\n# release: ${release}\n`]));
@@ -46,7 +54,7 @@ function setUpEditor(page) {
     // What was typed stays until it is run or reverted.
     if (!isTyped) revert();
     else update("mistakes", "This is your draft, which has not run. Revert shows the present run.");
-    update("command", `dunlin-sim run ${data.scenario}.yaml --seed ${seed}`);
+    update("command", `dunlin-sim run ${fileNameOf(data.scenario)} --seed ${seed}`);
     dialog("editor").showModal();
   };
   byId("apply").onclick = () => apply(() => {});

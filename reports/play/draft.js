@@ -2,9 +2,13 @@
 
 /** A run goes on for so long after an action, which is enough for gossip to declare a node dead. */
 const AFTERMATH = 15e6;
-const CLIENT_GROUPS_MAX = 16;
+const CLIENT_GROUPS_MAX = 16,
+  CLIENTS_MAX = 128,
+  GUESTS_MAX = 8;
 /** How the names of the clients begin that the page adds to a scenario. */
 const GUEST = "guest";
+/** A client with one of these might not send just what the player has asked for. */
+const HABITS = ["nodes", "stop", "preload", "request", "retries", "keys_per_get", "keys_per_set"];
 
 /** @type {Record<string, Yaml>} */
 const KEYSPACE_KINDS = {
@@ -17,6 +21,11 @@ const KEYSPACE_KINDS = {
 /** @param {Group} group @param {number} key */
 function groupHasKey({firstKey, keys}, key) {
   return firstKey <= key && key < firstKey + keys;
+}
+
+/** @param {Plan} plan */
+function hasRandomLoad({groups}) {
+  return groups.some(group => group.draws);
 }
 
 /** @param {Yaml} tree @param {Keyspace} keyspace @returns {Yaml | undefined} */
@@ -33,6 +42,17 @@ function kindOfKeyspace(tree, keyspace) {
   return keyspace.sloppy ? "sloppy quorum" : "replicas only";
 }
 
+/**
+ * R and W as they are in force, in the file's words: a number, `local`, `each` or `all`.
+ * @param {Yaml} tree
+ * @param {Keyspace} keyspace
+ * @returns {Yaml}
+ */
+function quorumsOf(tree, keyspace) {
+  const {r, w} = keyspace.linearizable ? {r: "", w: ""} : (keyspaceEntry(tree, keyspace) ?? {});
+  return {r: r || keyspace.rPlace || `${keyspace.r}`, w: w || keyspace.wPlace || `${keyspace.w}`};
+}
+
 class Draft {
   /** @param {Answer} answer @param {number} at When the action happens */
   constructor(answer, at) {
@@ -41,9 +61,32 @@ class Draft {
     /** @type {Yaml} */
     this.tree = structuredClone(answer.tree);
     this.tree.cluster ??= {};
+    /** @type {string[]} What has had to change beside what the player asked for */
+    this.changes = [];
     // A chapter's bounds on metrics describe its own story, which the player is about to change.
-    if (answer.data.scenario.startsWith("tour_")) delete this.tree.expect?.figures;
-    this.hasRandomLoad = answer.plan.times.length === 0 && answer.plan.groups.length > 0;
+    if (answer.data.scenario.startsWith("tour_") && this.tree.expect?.figures) {
+      delete this.tree.expect.figures;
+      this.changes.push("the chapter's bounds on metrics no longer apply");
+    }
+    this.hasRandomLoad = hasRandomLoad(answer.plan);
+  }
+
+  /**
+   * Changes a setting that the player has not asked to change, and notes that.
+   * @param {Yaml} entry
+   * @param {string} key
+   * @param {string | number | undefined} value
+   * @param {string} [before] The value in force, if the entry may leave it out
+   */
+  alsoSet(entry, key, value, before = entry[key]) {
+    const group = this.answer.plan.groups[this.tree.clients?.indexOf(entry)],
+      name = group ? `${key} of the clients “${group.name}”` : key;
+    if (`${value}` !== `${before}`)
+      this.changes.push(
+        `${name} is ${value ?? "the default"} instead of ${before ?? "the default"}`,
+      );
+    if (value === undefined) delete entry[key];
+    else entry[key] = value;
   }
 
   /** @param {number} at */
@@ -57,7 +100,8 @@ class Draft {
     if (end <= this.answer.plan.duration) return;
     // A ramp ends with the run, so a longer run would change its past.
     for (const group of this.tree.clients ?? [])
-      if (group.ramp_to) group.stop ??= this.written(this.answer.plan.duration);
+      if (group.ramp_to && !group.stop)
+        this.alsoSet(group, "stop", this.written(this.answer.plan.duration));
     this.tree.duration = this.written(end);
   }
 
@@ -67,58 +111,93 @@ class Draft {
     this.extend();
   }
 
-  addNode() {
+  /** @param {number} neighbour The new node joins its data centre. */
+  addNode(neighbour) {
     const {cluster} = this.tree,
       {nodes, hosts} = this.answer.data;
     let number = nodes + 1;
     while (hosts.includes(`n${number}`)) number++;
     // Where each node has its own client, the new node gets one too.
     for (const group of this.hasRandomLoad ? [] : (this.tree.clients ?? []))
-      if (+group.count === nodes) group.count = nodes + 1;
+      if (+group.count === nodes) this.alsoSet(group, "count", nodes + 1);
     cluster.founders ??= nodes;
     cluster.nodes = nodes + 1;
     cluster.names?.push(`n${number}`);
-    const centre = cluster.node_settings?.find((/** @type {Yaml} */ one) => one.datacentre);
-    if (centre) cluster.node_settings.push({nodes: `n${number}`, datacentre: centre.datacentre});
+    const datacentre = this.answer.plan.centres[neighbour];
+    if (datacentre) (cluster.node_settings ??= []).push({nodes: `n${number}`, datacentre});
     this.addFault({kind: "join", nodes: `n${number}`});
   }
 
-  /** @param {Yaml} settings @returns {string} The group's name */
-  addClients(settings) {
-    const {groups} = this.answer.plan;
-    if (groups.length >= CLIENT_GROUPS_MAX)
-      throw new Error("This scenario has no room for another request of yours. Undo one first.");
+  /**
+   * A client that does just what the player says, and that no split cuts off from this node. Nodes
+   * take different clients where they can, so that those are rivals for a lock.
+   * @param {number} key
+   * @param {number} host
+   */
+  findClient(key, host) {
+    const {groups, centres} = this.answer.plan;
+    const clients = groups.flatMap((group, i) => {
+      const isFree = !this.hasRandomLoad || group.name.startsWith(GUEST);
+      const isLimited = group.start > this.at || HABITS.some(one => one in this.tree.clients[i]);
+      if (!groupHasKey(group, key) || group.draws || !isFree || isLimited) return [];
+      return group.centres.flatMap((centre, number) =>
+        centre === centres[host] ? [group.name + (number + 1)] : [],
+      );
+    });
+    return clients.length ? clients[this.rankInCentre(host) % clients.length] : undefined;
+  }
+
+  /** @param {number} host */
+  rankInCentre(host) {
+    const {centres} = this.answer.plan;
+    return centres.slice(0, host).filter(one => one === centres[host]).length;
+  }
+
+  /**
+   * Adds a group of clients in the data centre of this node.
+   * @param {Group | undefined} model Has the keys.
+   * @param {number} host
+   * @returns {string} The client for this node
+   */
+  addGuests(model, host) {
+    const {groups, centres} = this.answer.plan,
+      room = CLIENTS_MAX - groups.flatMap(group => group.centres).length;
+    if (groups.length >= CLIENT_GROUPS_MAX || room === 0)
+      throw new Error("This scenario has no room for a client of yours. Remove some of its own.");
     const name = ["", ..."abcdefghijklmnop"]
       .map(letter => GUEST + letter)
       .filter(one => groups.every(group => group.name !== one))[0];
-    (this.tree.clients ??= []).push({name, count: 1, failover: false, ...settings});
-    return name;
+    const {application, ttl} = (model && this.tree.clients[groups.indexOf(model)]) ?? {};
+    const hasPreload = this.tree.clients?.some((/** @type {Yaml} */ one) => one.preload);
+    const isLock = application === "lock",
+      count = isLock ? Math.min(GUESTS_MAX, room) : 1;
+    (this.tree.clients ??= []).push({
+      name,
+      count,
+      failover: false,
+      key_prefix: model?.prefix ?? "k",
+      keys: model?.keys ?? 1,
+      ...(model?.database && {database: model.database}),
+      ...(centres[host] && {datacentre: centres[host]}),
+      ...(isLock && {application, ttl}),
+      // A preload ends before the first group starts, so an earlier start would move all times.
+      ...(hasPreload && {start: this.written(this.at)}),
+    });
+    return name + ((this.rankInCentre(host) % count) + 1);
   }
 
   /** @param {string} operation @param {number} key @param {number} host */
   addOperation(operation, key, host) {
-    const {groups, times} = this.answer.plan,
+    const {groups, times, shift} = this.answer.plan,
       node = this.answer.data.hosts[host];
     const owner = groups.find(group => groupHasKey(group, key));
-    const {prefix = "k", database = 0, firstKey = 0, keys = 1} = owner ?? {};
-    const sameKeys = {key_prefix: prefix, keys, ...(database ? {database} : {})};
+    const {prefix = "k", firstKey = 0} = owner ?? {};
+    if (this.at < shift)
+      throw new Error("The keys are still being preloaded. Skip ahead, and send it then.");
     this.extend();
-    if (this.hasRandomLoad) {
-      if (key !== firstKey)
-        throw new Error(`Beside a random load, your requests can only use the key ${prefix}0.`);
-      if (this.at < this.answer.plan.shift)
-        throw new Error("The keys are still being preloaded. Skip ahead, and send it then.");
-      // A list of operations would turn the load off, so a client gets time for just one request.
-      const time = {start: this.written(this.at), stop: this.written(this.at + 1500)};
-      const request = {keys: 1, nodes: node, mix: {[operation]: 1}, think_time: "1ms"};
-      this.addClients({...sameKeys, ...request, ...time});
-      return;
-    }
-    const limits = ["nodes", "start", "stop", "preload", "distribution"];
-    const free = groups.find(
-      (group, i) => groupHasKey(group, key) && !limits.some(one => one in this.tree.clients[i]),
-    );
-    const client = free ? free.name + ((host % free.count) + 1) : this.addClients(sameKeys) + 1;
+    // The first listed operation would otherwise turn the load off.
+    for (const group of times.length ? [] : (this.tree.clients ?? [])) group.draws = true;
+    const client = this.findClient(key, host) ?? this.addGuests(owner, host);
     const entry = {at: this.written(this.at), client, node, [operation]: prefix + (key - firstKey)};
     // A client works through its operations in the order of the list.
     const list = (this.tree.operations ??= []);
@@ -132,30 +211,49 @@ class Draft {
    * @param {Yaml} former Has the settings to return to from a linearizable keyspace.
    */
   setKind(keyspace, kind, former) {
-    const entry = keyspaceEntry(this.tree, keyspace) ?? (this.tree.cluster.keyspace = {});
+    const before = quorumsOf(this.tree, keyspace),
+      entry = this.entryOf(keyspace);
     for (const key of ["r", "w", "dw", "pr", "pw", "atomicity"]) {
-      if (kind === "linearizable") delete entry[key];
-      else if (keyspace.linearizable && key in former)
-        entry[key] = +former[key] > keyspace.n ? keyspace.n : former[key];
+      const value = +former[key] > keyspace.n ? keyspace.n : former[key];
+      if (kind === "linearizable") this.alsoSet(entry, key, undefined);
+      else if (keyspace.linearizable && key in former) this.alsoSet(entry, key, value, before[key]);
     }
     // A strict keyspace refuses quorums that miss each other, and unsynced writes.
-    const [r, w] = [+(entry.r ?? keyspace.r), +(entry.w ?? keyspace.w)];
+    const [r, w] = [+(entry.r ?? before.r), +(entry.w ?? before.w)];
     if (kind === "strict" && (r + w <= keyspace.n || 2 * w <= keyspace.n))
-      for (const key of ["r", "w"]) delete entry[key];
-    if (kind === "strict") delete entry.dw;
+      for (const key of ["r", "w"]) this.alsoSet(entry, key, Math.floor(keyspace.n / 2) + 1);
+    if (kind === "strict") this.alsoSet(entry, "dw", undefined);
     for (const key of ["sloppy", "strict", "linearizable"]) delete entry[key];
     Object.assign(entry, KEYSPACE_KINDS[kind]);
   }
 
-  /** @param {Keyspace} keyspace @param {string} name n, r or w @param {string} value */
-  setQuorum(keyspace, name, value) {
-    const entry = keyspaceEntry(this.tree, keyspace) ?? (this.tree.cluster.keyspace = {});
-    if (keyspace.linearizable) for (const key of ["r", "w", "dw"]) delete entry[key];
-    else Object.assign(entry, {r: keyspace.r, w: keyspace.w, ...entry});
-    entry[name] = value;
+  /** @param {Keyspace} keyspace @returns {Yaml} */
+  entryOf(keyspace) {
+    return keyspaceEntry(this.tree, keyspace) ?? (this.tree.cluster.keyspace = {});
+  }
+
+  /** @param {Keyspace} keyspace @param {string} centre Empty: anywhere @param {number} count */
+  setReplicas(keyspace, centre, count) {
+    const before = quorumsOf(this.tree, keyspace),
+      entry = this.entryOf(keyspace);
+    const centres = Object.entries({...keyspace.centres, [centre]: count}).filter(([, n]) => n > 0);
+    const total = centres.reduce((sum, [, n]) => sum + n, 0);
+    entry.n = centre ? Object.fromEntries(centres) : count;
+    // R and W would follow N if the file left them out, which only majorities must.
+    for (const key of ["r", "w", "dw"]) {
+      if (keyspace.linearizable) this.alsoSet(entry, key, undefined);
+      else if (key in before) entry[key] = before[key];
+    }
     for (const key of ["r", "w", "dw", "pr", "pw"])
-      if (+entry[key] > +entry.n) entry[key] = entry.n;
-    if (+entry.dw > +entry.w || (entry.dw && entry.strict === "true")) entry.dw = entry.w;
+      if (+entry[key] > total) this.alsoSet(entry, key, total);
+  }
+
+  /** @param {Keyspace} keyspace @param {string} name r or w @param {string} value */
+  setQuorum(keyspace, name, value) {
+    const entry = Object.assign(this.entryOf(keyspace), quorumsOf(this.tree, keyspace));
+    entry[name] = value;
+    if (+entry.dw > +entry.w || (+entry.dw && entry.strict === "true"))
+      this.alsoSet(entry, "dw", +entry.w || "w");
   }
 
   /** @param {string} oracle @param {boolean} isDemanded */

@@ -3,18 +3,23 @@
 
 /**
  * @typedef {Record<string, any>} Yaml A scenario's YAML. All scalars arrive as texts.
- * @typedef {{scenario: string, seed: string, key?: number, at?: number, reformats?: boolean,
- *   hashOnly?: boolean}} Question A large run has the most detail at `key` and `at`.
+ * @typedef {{scenario: string, seed: string, key?: number, at?: number, told?: number,
+ *   reformats?: boolean, hashOnly?: boolean}} Question A large run has the most detail at `key`
+ *   and `at`. The harm with the index `told` gets its story, as do a few after it.
  * @typedef {{at: number, until: number | null, client: number, node: number, key: number,
  *   command: string, write: number, values: number[], why: string, reply: string,
- *   end: "done" | "declined" | "failed" | "in doubt", isStale: boolean, lostAt: number | null,
- *   endsWrite: boolean}} Operation The oracles have decided `isStale` and `lostAt`.
- * @typedef {{name: string, count: number, prefix: string, database: number, firstKey: number,
- *   keys: number}} Group
- * @typedef {{groups: Group[], times: number[], duration: number, shift: number}} Plan
- *   `times` are those of the listed operations. A preload has delayed the file's times by `shift`.
+ *   end: "done" | "declined" | "failed" | "in doubt", isStale: boolean,
+ *   endsWrite: boolean}} Operation The oracles have decided `isStale`.
+ * @typedef {{kind: string, at: number, client: number, key: number, write: number, cause: string,
+ *   isByClock: boolean, story?: string}} Harm `write` was missed or lost (harness/explain/harms.h).
+ * @typedef {{name: string, centres: string[], draws: boolean, start: number, prefix: string,
+ *   database: number, firstKey: number, keys: number}} Group `centres` has one for each client.
+ * @typedef {{groups: Group[], centres: string[], times: number[], duration: number,
+ *   shift: number}} Plan `centres` has one for each node. `times` are those of the listed
+ *   operations. A preload has delayed the file's times by `shift`.
  * @typedef {{hash: string, release: string, text: string, tree: Yaml, plan: Plan,
- *   operations: Operation[], data: RunData & {because: string}}} Answer
+ *   operations: Operation[], harms: Harm[], failure: string,
+ *   data: RunData & {because: string}}} Answer `failure` is the story of a run that fails.
  * @typedef {{answer?: Answer, messages: string}} Outcome
  * @typedef {(question: Question, signal: AbortSignal) => Promise<Outcome>} Engine
  */

@@ -2,13 +2,13 @@
 
 /**
  * @typedef {{at: number, kind: string, words: string, until?: number, answer?: string,
- *   detail?: string}} Entry
+ *   detail?: string, harm?: number}} Entry `harm` is an index into the run's harms.
  */
 
 const JOURNAL_ROWS_MAX = 40;
 
 /** @param {Run} run @param {Operation} operation @returns {[kind: string, words: string]} */
-function plainAnswer(run, {end, write, values, isStale, command, reply, node, at, why}) {
+function plainAnswer(run, {end, write, values, command, reply, node, at, why}) {
   const {state} = run.truth(node, at),
     advice = why.includes("connection had died")
       ? " The connection was an old one: try again."
@@ -23,18 +23,17 @@ function plainAnswer(run, {end, write, values, isStale, command, reply, node, at
   if (write)
     return ["good", `${command.endsWith("DEL") ? "Delete" : "Write"} #${write} is acknowledged.`];
   const found = values.length || !/\d/.test(reply) ? writeNames(run, values) : reply;
-  const got = `Got ${values.length > 1 ? "the siblings " : ""}${found}.`;
-  return isStale ? ["stale", `${got} Stale: it misses an acknowledged write.`] : ["good", got];
+  return ["good", `Got ${values.length > 1 ? "the siblings " : ""}${found}.`];
 }
 
 /**
  * @param {Run} run
  * @param {Operation} operation
  * @param {boolean} isContest Whether it tries to take a lock that another client has not released
- * @returns {Entry[]}
+ * @returns {Entry}
  */
-function operationEntries(run, operation, isContest) {
-  const {at, until, command, key, node, why, write, lostAt, end, endsWrite} = operation;
+function operationEntry(run, operation, isContest) {
+  const {at, until, command, key, node, why, write, end, endsWrite} = operation;
   const [kind, answer] =
     isContest && end === "done"
       ? ["stale", `Granted, as write #${write}, although its holder has not released it.`]
@@ -45,11 +44,24 @@ function operationEntries(run, operation, isContest) {
   const unsent = whose ? "write of" : "Write of";
   const name = `${isUnsent ? unsent : command} ${run.data.keys[key] ?? "a key"}`;
   const words = `${whose}${name} through ${run.name(node)}`;
-  const loss = `Write #${write} is lost: its last copy is gone.`;
-  return [
-    {at, until: until ?? Infinity, kind, words, answer, detail: why},
-    ...(lostAt === null ? [] : [{at: lostAt, kind: "bad", words: loss}]),
-  ];
+  return {at, until: until ?? Infinity, kind, words, answer, detail: why};
+}
+
+/**
+ * @param {Played} played
+ * @param {number} index
+ * @param {Entry} [read] The request that was stale, if the journal has it
+ * @returns {Entry}
+ */
+function harmEntry(played, index, read) {
+  const harm = played.harms[index],
+    detail = causeSentence(harm);
+  if (!read) {
+    const kind = harm.kind === "stale read" ? "stale" : "bad";
+    return {at: harm.at, kind, words: harmSentence(played, harm), detail, harm: index};
+  }
+  const answer = `${read.answer} Stale: it misses ${missedName(played, harm)}.`;
+  return {...read, kind: "stale", answer, detail, harm: index};
 }
 
 /**
@@ -91,11 +103,21 @@ function journalOf(played, key) {
     .map(([at]) => ({at, kind: "fault", words: "The simulated operator accepts a loss of data."}));
   const isQuiet = operations.length <= 2 * plan.times.length;
   // Under a random load leases end all the time, and the search for rivals would be slow.
-  const rivals = new Set(isQuiet ? lockContests(played) : []);
-  const requests = operations
-    .filter(one => isQuiet || one.key === key)
-    .flatMap(one => operationEntries(run, one, rivals.has(one)));
-  return [...faults, ...waivers, ...requests, ...repairEntries(played, key)].sort(
+  const rivals = new Set(isQuiet ? lockContests(played).map(({rival}) => rival) : []);
+  const requests = new Map(
+    operations
+      .filter(one => isQuiet || one.key === key)
+      .map(one => [one, operationEntry(run, one, rivals.has(one))]),
+  );
+  const byEnd = new Map(operations.map(one => [`${one.client} ${one.key} ${one.until}`, one]));
+  const harms = played.harms.map(({kind, client, key: about, at}, index) => {
+    const read = kind === "stale read" ? byEnd.get(`${client} ${about} ${at}`) : undefined;
+    const entry = harmEntry(played, index, read && requests.get(read));
+    if (read) requests.delete(read);
+    return entry;
+  });
+  const repairs = repairEntries(played, key);
+  return [...faults, ...waivers, ...requests.values(), ...harms, ...repairs].sort(
     (a, b) => a.at - b.at,
   );
 }
@@ -106,34 +128,67 @@ function journalRows(entries, now) {
   return entries
     .slice(Math.max(0, count - JOURNAL_ROWS_MAX), count)
     .reverse()
-    .map(({at, until = at, kind, words, answer, detail}) =>
+    .map(({at, until = at, kind, words, answer, detail, harm}) =>
       html(
         "li." + (now < until ? "waiting" : kind),
         html("time", timeText(at)),
         html("span", words),
         answer && html("b", now < until ? "Waiting for the answer …" : answer),
         detail && now >= until && html("small", detail),
+        harm !== undefined && now >= until && storyButton("Why?", harm),
       ),
     );
 }
 
+/**
+ * Whether the run fails only because too little has happened in it, as after a single click.
+ * @param {Played} played
+ */
+function provesNothing({data: {because}}) {
+  return because.startsWith("nothing happened") || because.endsWith("proves nothing");
+}
+
+/** @param {Played} played @returns {Child[]} Each kind of harm leads to its first case. */
+function harmCounts({harms, data: {figures}}) {
+  const kinds = Object.entries(HARM_PLURALS).map(([kind, many]) => {
+    const count = harms.filter(harm => harm.kind === kind).length;
+    const first = harms.findIndex(harm => harm.kind === kind);
+    return count > 0 && storyButton(counted(count, kind, many), first);
+  });
+  const {locks_held_twice: locks, requests_unanswered: failed} = figures;
+  const all = present([
+    ...kinds,
+    locks > 0 && counted(locks, "lock held twice", "locks held twice"),
+    failed > 0 && counted(failed, "failed request"),
+  ]);
+  return all.flatMap((one, i) => [i > 0 && (i + 1 < all.length ? ", " : " and "), one]);
+}
+
 /** @param {Played} played @returns {Child[]} */
-function verdictWords({data: {verdict, property, because, figures}}) {
+function verdictWords(played) {
+  const {verdict, property, because} = played.data,
+    harms = harmCounts(played);
+  const sum = harms.length ? [" The whole run has ", ...harms] : [];
+  if (provesNothing(played))
+    return [
+      html("b.waiting", "nothing to judge yet"),
+      ` No guarantee is broken, but ${because}. Send more requests.`,
+      ...sum,
+      harms.length > 0 && ".",
+    ];
   if (verdict !== "passed")
     return [
       html("b.bad", `${verdict.replaceAll("_", " ")}${property && ": " + property}`),
-      ` ${because}`,
+      ` ${because}. `,
+      played.failure && storyButton("Why?", -1),
+      ...sum,
+      harms.length > 0 && ".",
     ];
-  const harms = [
-    counted(figures.stale_reads, "stale read"),
-    counted(figures.writes_lost, "lost write"),
-    counted(figures.locks_held_twice, "lock held twice", "locks held twice"),
-    counted(figures.requests_unanswered, "failed request"),
-  ].filter(words => !words.startsWith("0"));
   return [
     html("b.good", "passed"),
+    ...sum,
     harms.length
-      ? ` The whole run has ${listed(harms)}, which the guarantees allow here.`
+      ? ", which the guarantees allow here."
       : " Dunlin keeps its guarantees in the whole run.",
   ];
 }

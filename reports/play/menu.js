@@ -64,9 +64,8 @@ class Menu {
     this.reached = (challenge?.goals ?? [])
       .map(([, reached]) => reached(played) || Infinity)
       .map(at => (at < played.plan.duration ? at : Infinity));
-    const advice = played.data.property
-      ? "This run fails."
-      : "Click a node, and try to break that.";
+    const fails = played.data.property && !provesNothing(played),
+      advice = fails ? "This run fails." : "Click a node, and try to break that.";
     const invitation =
       proves && scenario !== "play_free"
         ? `${scenario} claims: ${clipped(proves, 300)}. ${advice}`

@@ -6,6 +6,7 @@
 #include "harness/base/release_stamp.h"
 #include "harness/explain/explained_run.h"
 #include "harness/explain/page.h"
+#include "harness/explain/story.h"
 #include "harness/scenario/scenario_node_file.h"
 #include "harness/scenario/scenario_source.h"
 #include "harness/scenario/yaml_tree.h"
@@ -14,12 +15,13 @@
 
 #include <inttypes.h>
 
-enum { OPERATIONS_MAX = 10000 };
+enum { OPERATIONS_MAX = 10000, STORIES_MAX = 16 };
 
 struct play_request {
     struct bytes scenario;
     uint64_t seed;
     struct page_wish focus;
+    int told; /* the first harm that gets its story; -1: none */
     int reformats, is_hash_only;
 };
 
@@ -61,8 +63,7 @@ static json_t *json_of_operation(const struct history *history,
         {"why", json_of_text(operation->why != NULL ? operation->why : "")},
         {"reply", json_of_text(operation->reply != NULL ? operation->reply : "")},
         {"endsWrite", json_boolean(operation->ends_attempt && operation->request == REQUEST_WRITE)},
-        {"isStale", json_boolean(operation->is_stale)},
-        {"lostAt", json_of_time(write->is_lost ? write->lost_at : NOT_YET)});
+        {"isStale", json_boolean(operation->is_stale)});
 }
 
 /* A heavy load has too many operations, so those around the focus are taken. */
@@ -80,28 +81,88 @@ static json_t *json_of_operations(const struct history *history, uint64_t focus)
     return operations;
 }
 
+static const char *kind_of_harm(const struct history *history, const struct witness *harm) {
+    return harm->finding != NULL                  ? "stale read"
+           : harm->figure == FIGURE_COUNT         ? "write that lost to a clock"
+           : history->writes[harm->write].deletes ? "lost delete"
+                                                  : "lost write";
+}
+
+static uint32_t key_of_harm(const struct history *history, const struct witness *harm) {
+    return harm->finding != NULL ? harm->key : history->writes[harm->write].key;
+}
+
+static json_t *json_of_harm(const struct history *history, const struct harms *harms,
+                            const struct witness *harm) {
+    uint32_t client = history->scenario->cluster.node_count + history->client_owner[harm->client];
+    struct buffer cause = {0};
+    harms_append_cause(harms, harm, &cause);
+    json_t *json = JSON_OBJECT_OF(
+        {"kind", json_of_text(kind_of_harm(history, harm))},
+        {"at", json_of_time(harms_time(history, harm))}, {"client", json_integer(client)},
+        {"key", json_integer(key_of_harm(history, harm))}, {"write", json_integer(harm->write)},
+        {"isByClock", json_boolean(harms->winners[harm->write] != 0)},
+        {"cause", json_of_bytes(buffer_bytes(&cause))});
+    buffer_deinit(&cause);
+    return json;
+}
+
+/* Each story costs a pass over the whole run, so only the first harms from `told` on get one. */
+static json_t *json_of_harms(const struct recording *recording, int told) {
+    struct harms harms = harms_of(recording->history);
+    struct buffer story = {0};
+    json_t *all = json_array();
+    for (uint32_t i = 0; i < harms.all.count; i++) {
+        json_t *harm = json_of_harm(recording->history, &harms, &harms.all.items[i]);
+        if (told >= 0 && i >= (uint32_t)told && i - (uint32_t)told < STORIES_MAX) {
+            buffer_clear(&story);
+            story_append_harm(recording, &harms, i, &story);
+            json_set(harm, "story", json_of_bytes(buffer_bytes(&story)));
+        }
+        json_add(all, harm);
+    }
+    buffer_deinit(&story);
+    harms_deinit(&harms);
+    return all;
+}
+
+/* The data centre of each client of a group, or an empty text. */
+static json_t *json_of_client_centres(const struct client_group *group) {
+    json_t *centres = json_array();
+    for (uint32_t i = 0; i < group->count; i++)
+        json_add(centres, json_of_text(group->datacentre_count == 0
+                                           ? ""
+                                           : group->datacentres[i % group->datacentre_count]));
+    return centres;
+}
+
 /* What the loader has made of the file, so that the page needs no defaults and parses no units. */
 static json_t *json_of_plan(const struct history *history, const struct tree *tree) {
     const struct scenario *scenario = history->scenario;
-    json_t *groups = json_array(), *times = json_array();
+    json_t *groups = json_array(), *times = json_array(), *centres = json_array();
     for (uint32_t i = 0; i < scenario->group_count; i++) {
         const struct client_group *group = &scenario->groups[i];
         if (!group->audits)
-            json_add(groups, JSON_OBJECT_OF({"name", json_of_text(group->name)},
-                                            {"count", json_integer(group->count)},
-                                            {"prefix", json_of_text(group->key_prefix)},
-                                            {"database", json_integer(group->database)},
-                                            {"firstKey", json_integer(history->group_key_first[i])},
-                                            {"keys", json_integer(group->keys)}));
+            json_add(groups,
+                     JSON_OBJECT_OF({"name", json_of_text(group->name)},
+                                    {"centres", json_of_client_centres(group)},
+                                    {"draws", json_boolean(scenario_draws_for(scenario, group))},
+                                    {"start", json_of_time(group->start.nanoseconds)},
+                                    {"prefix", json_of_text(group->key_prefix)},
+                                    {"database", json_integer(group->database)},
+                                    {"firstKey", json_integer(history->group_key_first[i])},
+                                    {"keys", json_integer(group->keys)}));
     }
     for (uint32_t i = 0; i < scenario->operation_count; i++)
         json_add(times, json_of_time(scenario->operations[i].at.nanoseconds));
+    for (uint32_t i = 0; i < scenario->cluster.node_count; i++)
+        json_add(centres, json_of_text(scenario->cluster.nodes[i].datacentre));
     const char *text = tree_text(tree, "duration");
     struct duration written;
     if (!quantity_parse_duration(bytes_of_text(text != NULL ? text : "30s"), &written))
         written = scenario->duration;
     return JSON_OBJECT_OF(
-        {"groups", groups}, {"times", times},
+        {"groups", groups}, {"times", times}, {"centres", centres},
         {"duration", json_of_time(scenario->duration.nanoseconds)},
         {"shift", json_of_time(scenario->duration.nanoseconds - written.nanoseconds)});
 }
@@ -125,6 +186,13 @@ static void append_answer(const struct play_request *request, const struct recor
     json_append(to, json_of_plan(recording->history, tree));
     text_append(to, ",\"operations\":");
     json_append(to, json_of_operations(recording->history, request->focus.at));
+    text_append(to, ",\"harms\":");
+    json_append(to, json_of_harms(recording, request->told));
+    buffer_clear(&text);
+    if (recording->result.status == RUN_FAILED || recording->result.status == RUN_NOT_CONVERGED)
+        story_append_failure(recording, &text);
+    text_append(to, ",\"failure\":");
+    append_json_bytes(to, buffer_bytes(&text));
     text_append(to, ",\"data\":");
     page_append_data(recording, &request->focus, to);
     text_append(to, "}");
@@ -173,9 +241,9 @@ static bool read_request(json_t *json, struct play_request *request, struct buff
     size_t size = 0;
     int key = 0;
     json_int_t at = 0;
-    if (json_unpack(json, "{s:s%, s:s, s?i, s?I, s?b, s?b}", "scenario", &text, &size, "seed",
-                    &seed, "key", &key, "at", &at, "reformats", &request->reformats, "hashOnly",
-                    &request->is_hash_only) != 0)
+    if (json_unpack(json, "{s:s%, s:s, s?i, s?I, s?i, s?b, s?b}", "scenario", &text, &size, "seed",
+                    &seed, "key", &key, "at", &at, "told", &request->told, "reformats",
+                    &request->reformats, "hashOnly", &request->is_hash_only) != 0)
         text_append(problem, "The request is no JSON with the texts `scenario` and `seed`.");
     else if (size > (size_t)PLAY_SCENARIO_KIBIBYTES_MAX << 10)
         append_format(problem, "The scenario is larger than %d KiB.", PLAY_SCENARIO_KIBIBYTES_MAX);
@@ -188,7 +256,7 @@ static bool read_request(json_t *json, struct play_request *request, struct buff
 
 int play_run(struct bytes request, FILE *answer) {
     json_t *json = json_loadb((const char *)request.data, request.size, JSON_ALLOW_NUL, NULL);
-    struct play_request parsed = {0};
+    struct play_request parsed = {.told = -1};
     struct buffer text = {0};
     bool has_run = read_request(json, &parsed, &text) && simulate(&parsed, &text);
     FILE *to = has_run ? answer : stderr;

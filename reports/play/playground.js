@@ -20,6 +20,7 @@ class Playground {
     this.clock = new Clock(this.draw.bind(this), this.runOn.bind(this));
     this.desk = new Desk(this);
     this.menu = new Menu(this, setup);
+    setUpStories(this);
     setUpEditor(this);
     setUpSharing(this);
     setUpLicences();
@@ -30,7 +31,6 @@ class Playground {
   listen() {
     byId("undo").onclick = () => this.undo();
     byId("dismiss").onclick = () => update("problem");
-    byId("key").onchange = () => this.chooseKey(+control("key").value);
     for (const one of allOf(".busy button")) one.onclick = () => this.stopper.abort();
     for (const tab of this.panel.tabs) tab.addEventListener("click", () => this.draw());
     // The next frame would replace a view's own control while that control is being used.
@@ -103,7 +103,7 @@ class Playground {
       stale = answer.operations.filter(one => one.isStale);
     run.afterglow = {answer: 2e6, message: 300e3};
     run.staleReads = new Set(stale.map(one => `${one.client}@${one.at}`));
-    return {...answer, run, seed: question.seed};
+    return {...answer, run, seed: question.seed, changes: []};
   }
 
   /** @param {Played} played */
@@ -119,11 +119,12 @@ class Playground {
   }
 
   /** @param {(draft: Draft) => void} change @param {number} at */
-  simulateChange(change, at) {
+  async simulateChange(change, at) {
     const draft = new Draft(this.played, at);
     change(draft);
     const scenario = JSON.stringify(draft.tree);
-    return this.simulate({scenario, seed: this.played.seed, reformats: true});
+    const played = await this.simulate({scenario, seed: this.played.seed, reformats: true});
+    return {...played, changes: draft.changes};
   }
 
   /**
@@ -153,7 +154,7 @@ class Playground {
       this.adopt(await this.simulateChange(change, at));
       const answered = node === undefined ? at : answerTime(this.played, node, at);
       // The answers of a random load would push the player's out of sight.
-      const halts = node !== undefined && this.played.plan.times.length === 0;
+      const halts = node !== undefined && hasRandomLoad(this.played.plan);
       if (halts) this.clock.stopsAt = 0;
       this.clock.playThrough(at + 1, answered + (halts ? 1 : lasts));
     });
@@ -177,9 +178,22 @@ class Playground {
   chooseKey(key) {
     this.key = key;
     this.enqueue(async () => {
-      const {data, run} = this.played;
-      const isLeftOut = data.spans.some(([, until]) => until >= 0) || !run.keys.includes(key);
-      if (isLeftOut) this.adopt(await this.simulate(this.bookmark()), false);
+      if (leavesOut(this.played, key)) this.adopt(await this.simulate(this.bookmark()), false);
+    });
+  }
+
+  /**
+   * Goes to the key and the moment of a harm, and tells its story.
+   * @param {number} index
+   */
+  explain(index) {
+    this.enqueue(async () => {
+      const {key, at, story} = this.played.harms[index];
+      if (!story || leavesOut(this.played, key))
+        this.adopt(await this.simulate({...this.bookmark(), key, at, told: index}), false);
+      this.key = key;
+      this.clock.goTo(at);
+      showHarm(this.played, index);
     });
   }
 
@@ -245,7 +259,7 @@ class Playground {
     this.panel.picks = {};
     this.desk.side = undefined;
     const prefersRest = matchMedia("(prefers-reduced-motion)").matches;
-    control("pace").value = plan.times.length && !prefersRest ? "0" : "1";
+    control("pace").value = !hasRandomLoad(plan) && !prefersRest ? "0" : "1";
     this.clock.stopsAt = at === undefined && !prefersRest ? Infinity : 0;
     const [first] = operations;
     this.clock.playThrough(at ?? first?.at ?? 0, at ?? (first?.until ?? 0) + 200e3);
@@ -261,6 +275,7 @@ class Playground {
     this.menu.load(played);
     control("undo").disabled = this.past.length === 0;
     update("verdict", ...verdictWords(played));
+    update("changes", played.changes.length > 0 && `Also changed: ${played.changes.join("; ")}.`);
     update("identity", `Dunlin ${played.release}, seed ${played.seed}, hash `);
     update("hash", played.hash);
     this.draw();
@@ -277,6 +292,11 @@ class Playground {
   }
 }
 
+/** @param {Played} played @param {number} key */
+function leavesOut({data, run}, key) {
+  return data.spans.some(([, until]) => until >= 0) || !run.keys.includes(key);
+}
+
 /** @param {string} messages The loader's */
 function withoutLines(messages) {
   return messages.replace(/^scenario:[\d:]* ?|^\s.*\n/gm, "").trim();
@@ -286,7 +306,7 @@ function withoutLines(messages) {
 function answerTime({operations, plan, run}, node, at) {
   const sent = operations
     .filter(one => one.node === node && one.at >= at)
-    .filter(one => plan.times.length > 0 || run.name(one.client).startsWith(GUEST));
+    .filter(one => !hasRandomLoad(plan) || run.name(one.client).startsWith(GUEST));
   // A causal write begins when the read for its context ends.
   return (sent.find(one => one.at === sent[0].until) ?? sent[0])?.until ?? at;
 }

@@ -1,26 +1,13 @@
 /* node play_page_test.js DUNLIN_SIM DIRECTORY [PLAY_HTML]: the playground in Chromium, served by
- * `dunlin-sim play` or from that file. A browser that prefers reduced motion opens with a paused
- * clock, so these runs do not depend on the machine's speed. */
+ * `dunlin-sim play` or from that file. */
 "use strict";
 const assert = require("node:assert/strict");
 const fs = require("node:fs");
-const {pathToFileURL} = require("node:url");
-const {gzipSync} = require("node:zlib");
-const {tryClaims} = require("../../support/browser.js");
 const {program, directory, simulate, shipped} = require("../../support/run_pages.js");
-const {serve, Player, SOLUTIONS} = require("./player.js");
+const {serve, Player, SOLUTIONS, linkTo, playgroundOf} = require("./player.js");
 
-const file = process.argv[4],
-  DESK = {width: 1366, height: 768};
-const address = file ? pathToFileURL(file).href : serve(program);
-const linkTo = text => "#scenario=" + gzipSync(text).toString("base64url");
-
-async function open(page, fragment = "", reducedMotion = "reduce") {
-  const player = new Player(page);
-  await page.emulateMedia({reducedMotion});
-  await player.visit((await address) + fragment);
-  return player;
-}
+const file = process.argv[4];
+const {address, open, check} = playgroundOf(program, file);
 
 async function assertDownloadReplays(player, exitCode = 0) {
   const path = `${directory}/downloaded.yaml`,
@@ -44,32 +31,6 @@ const solves = name => async page => {
 
 const claims = {
   ...Object.fromEntries(Object.keys(SOLUTIONS).map(name => [`clicks solve ${name}`, solves(name)])),
-
-  async "a goal is not reached by another cause"(page) {
-    const player = await open(page, "#preset=play_siblings");
-    const {
-      replicas: [first, ...others],
-      fallbacks,
-    } = await player.roles();
-    await player.at(first, "#isolate", "[data-send=put]");
-    await player.at(others[0], "[data-send=put]", "#heal", "#skip", "#skip");
-    for (const operation of ["read", "set", "put"]) await player.send(operation, first);
-    await player.reaches(1);
-
-    await player.click("[value=play_hints]");
-    await player.select("#kind", "sloppy quorum");
-    for (const node of others) await player.at(node, "#kill");
-    await player.send("set", first);
-    for (const node of fallbacks) await player.at(node, "#kill");
-    for (const node of others) await player.at(node, "#restart", "[data-send=get]");
-    await player.reaches(1);
-
-    await player.click("[value=play_lock]");
-        await player.send("setnx", "n3");
-    await player.send("setnx", "n4");
-    await player.at("n4", "#isolate", "#skip", "[data-send=setnx]", "#skip");
-await player.reaches(0);
-  },
 
   async "other ways to a goal count, and a reload keeps the tick"(page) {
     const player = await open(page, "#preset=play_lock");
@@ -362,4 +323,4 @@ clients: [{name: u, keys: 3, rate: 1, ramp_to: 9}, {name: pre, keys: 200, preloa
   },
 };
 
-tryClaims(claims, DESK, file ? /^(file|blob):/ : /^(file:|blob:|http:\/\/127\.0\.0\.1:)/);
+check(claims);

@@ -3,6 +3,9 @@
 const assert = require("node:assert/strict");
 const {spawn} = require("node:child_process");
 const {once} = require("node:events");
+const {pathToFileURL} = require("node:url");
+const {gzipSync} = require("node:zlib");
+const {tryClaims} = require("../../support/browser.js");
 
 /* Gives the address of a `dunlin-sim play` that ends with this process. */
 async function serve(program, ...words) {
@@ -138,4 +141,23 @@ const SOLUTIONS = {
   },
 };
 
-module.exports = {serve, Player, SOLUTIONS};
+const linkTo = text => "#scenario=" + gzipSync(text).toString("base64url");
+
+/* The playground of a test: served by the program, or else from this play.html. A browser that
+ * prefers reduced motion opens with a paused clock, so no run depends on the machine's speed. */
+function playgroundOf(program, file) {
+  const address = file ? pathToFileURL(file).href : serve(program);
+  const own = file ? /^(file|blob):/ : /^(file:|blob:|http:\/\/127\.0\.0\.1:)/;
+  return {
+    address,
+    async open(page, fragment = "", reducedMotion = "reduce") {
+      const player = new Player(page);
+      await page.emulateMedia({reducedMotion});
+      await player.visit((await address) + fragment);
+      return player;
+    },
+    check: claims => tryClaims(claims, {width: 1366, height: 768}, own),
+  };
+}
+
+module.exports = {serve, Player, SOLUTIONS, linkTo, playgroundOf};
