@@ -99,6 +99,10 @@ bool causes_add(struct causes *causes, const struct run_report *report) {
     }
     if (is_new || is_shorter(report, &cause->shortest))
         keep_report(cause, report);
+    if (report->out != NULL) {
+        run_report_append_place(report, &cause->folders);
+        buffer_put_u8(&cause->folders, 0);
+    }
     cause->count++;
     count_scenario(cause, report);
     return is_new;
@@ -164,6 +168,7 @@ void causes_deinit(struct causes *causes) {
         buffer_deinit(&cause->shape);
         buffer_deinit(&cause->memory);
         buffer_deinit(&cause->entries);
+        buffer_deinit(&cause->folders);
     }
     LIST_DEINIT(causes);
 }

@@ -23,6 +23,7 @@
 struct cause {
     struct buffer shape;
     struct buffer entries; /* the lines that would make it known */
+    struct buffer folders; /* of those runs that have left one, each with a zero behind it */
     uint64_t count;
     LIST_OF(struct affected_scenario {
         char *name;

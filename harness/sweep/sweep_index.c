@@ -4,6 +4,7 @@
 #include "harness/base/exit_code.h"
 #include "harness/base/output.h"
 #include "harness/sweep/document.h"
+#include "harness/sweep/failure_folder.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -79,6 +80,28 @@ static void add_page_and_replay(struct document *to, const struct run_report *re
     buffer_deinit(&command);
 }
 
+static void add_other_pages(struct document *to, const struct cause *cause, const char *folder) {
+    struct buffer shown = {0}, path = {0};
+    bool is_first = true;
+    if (cause->shortest.out != NULL)
+        run_report_append_place(&cause->shortest, &shown);
+    for (size_t at = 0; at < cause->folders.size;) {
+        const char *place = (const char *)cause->folders.data + at;
+        at += strlen(place) + 1;
+        buffer_clear(&path);
+        if (bytes_equal(bytes_of_text(place), buffer_bytes(&shown)) ||
+            !failure_folder_has(place, "page.html") || !append_relative_path(folder, place, &path))
+            continue;
+        if (is_first)
+            document_add(to, BLOCK_PARAGRAPH, TONE_PLAIN, "Other runs with this cause:");
+        is_first = false;
+        text_append(&path, "/page.html");
+        document_add_link(to, buffer_bytes(&path));
+    }
+    buffer_deinit(&shown);
+    buffer_deinit(&path);
+}
+
 static uint64_t runs_of_its_scenarios(const struct results *results, const struct cause *cause) {
     uint64_t runs = 0;
     for (uint32_t i = 0; i < results->scenarios.count; i++) {
@@ -109,6 +132,7 @@ static void add_cause(struct document *to, const struct results *results, const 
         document_add_code(to, buffer_bytes(&text));
     buffer_deinit(&text);
     add_page_and_replay(to, report, folder);
+    add_other_pages(to, cause, folder);
     if (cause->entries.size > 0) {
         document_add(to, BLOCK_PARAGRAPH, TONE_PLAIN, CAUSE_HOW_TO_ACCEPT);
         document_add_code(to, buffer_bytes(&cause->entries));

@@ -137,11 +137,12 @@ class Folders(InFolder):
 
 
 class Index(InFolder):
-    def assert_links_work(self, folder, count):
+    def assert_links_all_pages(self, folder, runs):
+        pages = sorted(page.resolve() for page in Path(runs).rglob("page.html"))
+        self.assertGreaterEqual(len(pages), 2)
         for name, pattern in ("index.html", r'href="(.*?)"'), ("summary.md", r"[^\\]\]\((.*)\)"):
             links = re.findall(pattern, Path(folder, name).read_text())
-            self.assertEqual([Path(folder, unquote(link)).is_file() for link in links],
-                             [True] * count)
+            self.assertEqual(sorted(Path(folder, unquote(link)).resolve() for link in links), pages)
 
     def test_its_commands_replay_the_failure_here_and_in_a_copy(self):
         self.sim("run --seed 7 -o", "my runs", scenario("one", FAST), code=1)
@@ -159,13 +160,14 @@ class Index(InFolder):
     def test_shards_and_their_merge_have_an_index(self):
         files = scenario("good"), scenario("one", FAST), scenario("two", FAST)
         self.sim("run --seeds 1..4 --shard 1/2 -o out", *files, code=1)
-        self.assert_links_work("out/shard-1-of-2", 2)
+        self.assert_links_all_pages("out/shard-1-of-2", "out/shard-1-of-2")
         self.sim("merge out", code=1)
         self.assert_in_index("out", "shard 2 of 2 is missing", "2 of 1..3")
         self.sim("run --seeds 1..4 --shard 2/2 -o out", *files, code=1)
         os.rename("out", "a (b) #c")
         self.sim("merge -o whole", "a (b) #c", code=1)
-        self.assert_links_work("whole", 2)
+        self.assert_links_all_pages("whole", "a (b) #c")
+        self.assert_in_index("whole", "Other runs with this cause")
         self.assert_in_index("whole", "4 passed, 8 failed", "4 of 4 runs (one)",
                              "4 of 4 runs (two)")
         summary = Path("whole", "summary.md").read_text()
