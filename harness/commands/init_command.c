@@ -212,9 +212,10 @@ static bool create_scenario(struct init *init) {
 
 static void print_next_step(const char *directory) {
     struct buffer word = {0};
-    text_append(&word, directory[0] == '-' ? "./" : "");
+    append_shell_word(&word, program_invocation_name);
+    text_append(&word, directory[0] == '-' ? " run ./" : " run ");
     append_shell_word(&word, directory);
-    printf("Next:  dunlin-sim run %.*s --seeds 1..20\n", (int)word.size, (const char *)word.data);
+    printf("Next:  %.*s --seeds 1..20\n", (int)word.size, (const char *)word.data);
     buffer_deinit(&word);
 }
 

@@ -1,3 +1,4 @@
+#include "engine/base/text.h"
 #include "harness/base/output.h"
 #include "harness/commands/program_arguments.h"
 #include "harness/commands/real_options.h"
@@ -9,6 +10,7 @@
 #include "harness/shrink/shrink_programs.h"
 #include "harness/sweep/failure_folder.h"
 
+#include <errno.h>
 #include <inttypes.h>
 #include <signal.h>
 #include <stdio.h>
@@ -97,6 +99,8 @@ static int shrink_scenario(const struct scenario *scenario, const struct shrink_
 static void tell_program_case(const struct program_shrinking *shrinking) {
     const struct program_case_size *now = &shrinking->after, *before = &shrinking->before;
     struct buffer again = {0};
+    append_shell_word(&again, program_invocation_name);
+    text_append(&again, shrinking->out[0] == '-' ? " run --programs ./" : " run --programs ");
     append_shell_word(&again, shrinking->out);
     scenario_append_port_options(&again);
     printf("%" PRIu64 " of %" PRIu64 " faults, %" PRIu64 " of %" PRIu64 " nodes, %" PRIu64
@@ -105,7 +109,7 @@ static void tell_program_case(const struct program_shrinking *shrinking) {
            shrinking->result.sentence);
     printf("%u runs; the case failed again in %u of %d tries\n", shrinking->runs,
            shrinking->repeated, SHRINK_REPETITIONS);
-    printf("again     dunlin-sim run --programs %.*s\n", (int)again.size, (const char *)again.data);
+    printf("again     %.*s\n", (int)again.size, (const char *)again.data);
     buffer_deinit(&again);
 }
 

@@ -8,6 +8,7 @@
 #include "harness/scenario/start_time.h"
 #include "harness/suite/key_history.h"
 
+#include <errno.h>
 #include <inttypes.h>
 
 static const char INHERENT[] = "The write took effect, but its reply was lost. This is inherent: "
@@ -197,7 +198,8 @@ static void append_rerun(const struct suite *suite, const struct finding *findin
     char start[START_TIME_SIZE];
     char name[EXPERIMENT_NAME_MAX];
     experiment_name(&finding->experiment, name);
-    text_append(to, "dunlin-sim test");
+    append_shell_word(to, program_invocation_name);
+    text_append(to, " test");
     append_option(to, " ", options->file);
     append_option(to, " --config ", options->config);
     append_option(to, " --results ", options->results);

@@ -115,6 +115,8 @@ static bool save(const struct suite *suite, char path[PATH_MAX]) {
 static void note_command(struct suite *suite) {
     struct buffer command = {0};
     char path[PATH_MAX];
+    append_shell_word(&command, program_invocation_name);
+    text_append(&command, " test");
     buffer_append(&command, buffer_bytes(&suite->options.given));
     append_format(&command, " --budget %" PRIu64, 2 * suite->options.seconds);
     if (save(suite, path)) {
@@ -122,8 +124,7 @@ static void note_command(struct suite *suite) {
         append_shell_word(&command, path);
     }
     scenario_append_program_options(&command);
-    suite_note(suite, "To go on from here:\n  dunlin-sim test%.*s", (int)command.size,
-               (const char *)command.data);
+    suite_note(suite, "To go on from here:\n  %.*s", (int)command.size, (const char *)command.data);
     buffer_deinit(&command);
 }
 

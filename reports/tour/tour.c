@@ -7,6 +7,7 @@
 #include "reports/template.h"
 #include "server/text/quoting.h"
 
+#include <errno.h>
 #include <limits.h>
 #include <unistd.h>
 
@@ -69,6 +70,10 @@ bool tour_write(const char *directory) {
     const char *folder = (const char *)path.data;
     append_shell_word(&word, folder);
     text_append(&data, "{\"folder\":");
+    append_json_bytes(&data, buffer_bytes(&word));
+    buffer_clear(&word);
+    append_shell_word(&word, program_invocation_name);
+    text_append(&data, ",\"program\":");
     append_json_bytes(&data, buffer_bytes(&word));
     char playground[PATH_MAX];
     (void)snprintf(playground, sizeof playground, "%s/play.html", directory);

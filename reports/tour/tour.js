@@ -6,8 +6,8 @@
  * @typedef {{title: string, text: string[], steps: Step[], figures: [string, string][],
  *   change: {run: Run, from: string, to: string, why: string, opens?: string}}} Chapter
  *   `opens`: the flags that choose where the changed run's page opens
- * @typedef {{folder: string, hasPlayground: boolean, runs: RunData[]}} Tour `folder` is a word
- *   for the shell.
+ * @typedef {{program: string, folder: string, hasPlayground: boolean, runs: RunData[]}} Tour
+ *   `program` and `folder` are words for the shell.
  * @typedef {Record<string, Run>} Runs By their scenarios' names, without "tour_"
  */
 
@@ -82,14 +82,14 @@ function link(href, text) {
 }
 
 /** @param {string} scenario @param {Tour} tour */
-function playgroundNote(scenario, {folder, hasPlayground}) {
+function playgroundNote(scenario, {program, folder, hasPlayground}) {
   return html(
     "p.playground",
     html("b", "Break it. "),
     hasPlayground
       ? link(`play.html#preset=${scenario}`, "Open this chapter in the playground.")
       : "This opens the chapter in the playground: ",
-    !hasPlayground && html("code", `dunlin-sim play ${folder}/${scenario}.yaml`),
+    !hasPlayground && html("code", `${program} play ${folder}/${scenario}.yaml`),
   );
 }
 
@@ -109,7 +109,7 @@ function showChapter({title, text, steps, figures, change}, number, tour) {
     html(
       "pre",
       `sed 's/${change.from}/${change.to}/' ${tour.folder}/${change.run.data.scenario}.yaml ` +
-        ">mine.yaml\ndunlin-sim replay mine.yaml --seed 1 --html mine.html" +
+        `>mine.yaml\n${tour.program} replay mine.yaml --seed 1 --html mine.html` +
         (change.opens ? " " + change.opens : ""),
     ),
     playgroundNote(change.run.data.scenario, tour),

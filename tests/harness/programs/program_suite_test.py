@@ -17,6 +17,8 @@ from xml.etree import ElementTree
 
 from program_runs import SIM, ProgramTest, shell
 
+CALLED = re.escape(shlex.quote(SIM))
+
 # One connection for each call, without a library, which would take longer to load than to run.
 CLIENT = """import os, socket, time
 def db(*commands):
@@ -44,7 +46,7 @@ class SuiteTest(ProgramTest):
         return text
 
     def rerun_of(self, text: str) -> list[str]:
-        return shlex.split(re.findall("rerun +dunlin-sim (.*)", text)[0])
+        return shlex.split(re.findall(f"rerun +{CALLED} (.*)", text)[0])
 
 
 class Findings(SuiteTest):
@@ -268,7 +270,7 @@ for name in ("quick", "endless", "last"):
         self.assertRegex(text, "slowest .* endless")
         self.sim(*self.rerun_of(text), code=1)
         (self.directory / "endless").unlink()
-        words = shlex.split(re.findall("from here:\n +dunlin-sim (.*)", text)[0])
+        words = shlex.split(re.findall(f"from here:\n +{CALLED} (.*)", text)[0])
         later = self.sim(*words, code=1).stdout
         self.assertIn("2 new findings, 0 known; judged 3 of 3 tests", later)
         # If the machine stalls during the quick test, that one is left to the later search.

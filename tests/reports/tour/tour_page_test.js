@@ -4,7 +4,7 @@ const assert = require("node:assert/strict");
 const {spawnSync} = require("node:child_process");
 const path = require("node:path");
 const {tryClaims} = require("../../support/browser.js");
-const {program, directory, simulate, assertReadable} = require("../../support/run_pages.js");
+const {directory, simulate, assertReadable} = require("../../support/run_pages.js");
 
 const out = path.join(directory, "a <b> tour's $folder");
 assert.equal(simulate("tour", "-o", out).status, 0);
@@ -97,9 +97,8 @@ const claims = {
   },
 
   async "each chapter's command changes its run as it says"(page) {
-    const env = {PATH: `${path.dirname(program)}:${process.env.PATH}`};
     for (const [i, command] of (await page.locator("pre").allTextContents()).entries()) {
-      const run = text => spawnSync("sh", ["-c", text], {cwd: out, env, encoding: "utf8"}).stdout;
+      const run = text => spawnSync("sh", ["-c", text], {cwd: out, encoding: "utf8"}).stdout;
       const changed = run(command);
       assert.match(changed, CHANGED_RUNS[i]);
       await page.goto(`file://${out}/mine.html`);
