@@ -1,5 +1,6 @@
 # scripts/site builds the site with this file. The pages are in the order of docs/README.md.
 site_name: Dunlin
+site_url: !ENV [SITE_URL, "http://127.0.0.1:8000/"]
 docs_dir: ../../build/site_pages
 site_dir: ../../build/site
 use_directory_urls: false

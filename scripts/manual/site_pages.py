@@ -61,11 +61,23 @@ def copy_with_targets(source: Path, folder: Path) -> None:
     copy.write_text(CODE_OR_LINK.sub(redirect, markdown_of(source)))
 
 
+def link_to_manual(page: Path, folder: Path) -> None:
+    """The simulator writes these pages, and knows of no site around them."""
+    home = os.path.relpath(folder / "index.html", page.parent)
+    link = f'<p style="margin: 8px 0 0"><a href="{home}">&larr; The manual</a></p>\n'
+    before, header, after = page.read_text().partition("<header>")
+    if not header:
+        sys.exit(f"{page} has no <header> for its link to the manual")
+    page.write_text(before + link + header + after)
+
+
 def main(folder: Path) -> None:
     for page in sorted(DOCS.rglob("*.md")):
         copy_with_targets(page, folder)
-    links = "".join(f"- [{title}]({path})\n" for path, title in SHOWPIECES.items()
-                    if (folder / path).exists())
+    built = [path for path in SHOWPIECES if (folder / path).exists()]
+    for path in built:
+        link_to_manual(folder / path, folder)
+    links = "".join(f"- [{SHOWPIECES[path]}]({path})\n" for path in built)
     index = folder / "README.md"
     index.write_text(index.read_text().replace("\n## ", f"\n## In your browser\n\n{links}\n## ", 1))
 

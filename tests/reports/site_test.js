@@ -1,4 +1,5 @@
-/* node site_test.js SITE: what scripts/site has built, served below a path as on GitHub Pages. */
+/* node site_test.js SITE: what scripts/site has built for SITE_URL=https://example.org/manual/,
+ * served below that path as on GitHub Pages. */
 "use strict";
 const assert = require("node:assert/strict");
 const fs = require("node:fs");
@@ -13,7 +14,8 @@ const fileOf = url => path.join(site, url.pathname.replace(/^\/manual\//, ""));
 const server = http.createServer((request, response) => {
   const file = fileOf(new URL(request.url, "http://localhost"));
   fs.readFile(file, (error, bytes) => response.writeHead(error ? 404 : 200,
-    {"Content-Type": TYPES[path.extname(file)] || "text/plain"}).end(bytes));
+    {"Content-Type": TYPES[path.extname(file)] || "text/plain"})
+    .end(bytes ?? fs.readFileSync(path.join(site, "404.html"))));
 });
 const home = () => `http://127.0.0.1:${server.address().port}/manual/index.html`;
 
@@ -22,10 +24,10 @@ const claims = {
     const pages = new Set([home()]), broken = [];
     for (const page of pages) {
       const html = fs.readFileSync(fileOf(new URL(page)), "utf8");
-      for (const [, tag, link] of html.matchAll(/<(\w+)[^<>]* (?:href|src)="([^"]+)"/g)) {
+      for (const [whole, tag, link] of html.matchAll(/<(\w+)[^<>]* (?:href|src)="([^"]+)"/g)) {
         const url = new URL(link, page), file = fileOf(url);
         if (url.host !== new URL(page).host) {
-          if (tag !== "a") broken.push(`${page}: ${link}`);
+          if (tag !== "a" && !whole.includes('rel="canonical"')) broken.push(`${page}: ${link}`);
         } else if (!fs.existsSync(file) ||
                    (url.hash && !fs.readFileSync(file).includes(`id="${url.hash.slice(1)}"`))) {
           broken.push(`${page}: ${link}`);
@@ -42,16 +44,27 @@ const claims = {
     await page.goto(home());
     await page.click(".md-search__input");
     await page.waitForSelector(".md-search-result__meta:has-text('Type to start')");
-    for (const [words, wanted] of [[ "adding a node", "topology" ], [ "DunlinDataLost", "runbook" ],
-                                   [ "sentinel_names", "settings" ], [ "add a node", "topology" ],
-                                   [ "remove a node", "topology" ], [ "-INDOUBT", "symptoms" ],
-                                   [ "--seeds", "command_line" ], [ "cas:", "recipes" ],
-                                   [ "sloppy: false", "guarantee_details" ],
-                                   [ "how stale reads", "tradeoff" ]]) {
-        await page.fill(".md-search__input", "");
-        await page.keyboard.type(words);
-        await page.waitForSelector(
-            `.md-search-result__item:nth-child(-n+5) a[href*="/${wanted}.html"]`);
+    for (const [words, wanted, rank = 1] of [
+      ["add a node", "topology"],
+      ["DunlinDataLost", "runbook"],
+      ["remove a node", "topology"],
+      ["-INDOUBT", "symptoms"],
+      ["-UNAVAILABLE nothing was written, too few replicas can be reached", "clients"],
+      ["(error) INDOUBT", "symptoms"],
+      ["--seeds", "command_line"],
+      ["sloppy: false", "settings"],
+      ["--made-by", "command_line"],
+      ["`hedge_after`", "settings"],
+      ["--seeds=1..20", "command_line"],
+      ["sentinel_na", "settings"],
+      ["SET NX", "clients"],
+      ["cas:", "recipes", 5],
+      ["how stale reads", "tradeoff"],
+    ]) {
+      await page.fill(".md-search__input", "");
+      await page.keyboard.type(words);
+      await page.waitForSelector(
+        `.md-search-result__item:nth-child(-n+${rank}) a[href*="/${wanted}.html"]`);
     }
   },
 
@@ -61,16 +74,33 @@ const claims = {
     for (const command of await page.locator("pre").allTextContents()) {
       const file = command.match(/(\S+) >mine/)[1];
       assert.ok(fs.existsSync(path.join(__dirname, "../..", file)), command);
+      assert.match(command, /^dunlin-sim replay/m);
     }
   },
 
-  async "the first page leads to the tour and the trade-off page"(page) {
+  async "the first page leads to the tour and the trade-off page, and they lead back"(page) {
     for (const name of ["The tour:", "A sample trade-off page"]) {
       await page.goto(home());
       await page.getByRole("link", {name}).click();
       await page.waitForURL(/\/try\//);
       await page.waitForSelector("svg:visible, img:visible");
+      await page.getByRole("link", {name: "The manual"}).click();
+      await page.waitForURL(home());
     }
+  },
+
+  async "a missing page has the site's styles and links at any depth"(page) {
+    await page.goto(new URL("no/such/page.html", home()).href);
+    assert.equal(await page.$eval(".md-header", one => getComputedStyle(one).position), "sticky");
+    await page.getByRole("link", {name: "Operate"}).first().click();
+    await page.waitForURL(new URL("deploy.html", home()).href);
+  },
+
+  async "the sitemap has the address of each page"() {
+    const map = fs.readFileSync(path.join(site, "sitemap.xml"), "utf8");
+    const places = [...map.matchAll(/<loc>(.*?)<.loc>/g)].map(([, place]) => new URL(place));
+    assert.ok(places.length > 80);
+    assert.deepEqual(places.filter(url => !fs.existsSync(fileOf(url))), []);
   },
 };
 
