@@ -124,7 +124,7 @@ class Init(unittest.TestCase):
     def test_a_refusal_leaves_no_file(self):
         for words, why in ((["--github"], "needs --url"), (["--url", "x"], "go with --github"),
                            (["--config", "missing"], "No such file"),
-                           ([*WORKFLOWS, "--url", "https://token@example.org/d"], "login"),
+                           (["--github", "--url", "https://token@example.org/d"], "login"),
                            ([*WORKFLOWS, "${{ github.token }}"], "without ${{")):
             self.assertIn(why, self.sim("init", *words, code=2))
             self.assertEqual(self.files(), [])

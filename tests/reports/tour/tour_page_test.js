@@ -45,7 +45,7 @@ const PICTURES = [
   ],
   [/0 of 4 shared/, /3 of 4 shared/, /comparing keys/, /0 of 4 shared.*complete/],
   [
-    /not synced yet(?!.*Not there)/,
+    /and synced in the log(?!.*Not there)/,
     /synced in the log.*Found/,
     /none yet/,
     /in an SSTable/,
