@@ -2,6 +2,8 @@
 
 #include "engine/cluster/map/member_address.h"
 #include "engine/data/slot.h"
+#include "harness/clients/node_choice.h"
+#include "harness/clients/simulated_client_internal.h"
 #include "harness/clients/simulated_connection.h"
 
 #define FIRST_LINK (UINT64_C(1) << 61) /* above those that carry requests */
@@ -101,18 +103,35 @@ static void ask(struct discovery *discovery, uint32_t node, struct effects *effe
         dial(discovery, node, effects);
 }
 
+/* An application lists the nodes that it would also use without discovery. */
+static bool is_seed(const struct discovery *discovery, uint32_t node) {
+    return node_choice(discovery->setup, &(struct node_wish){.preferred = &node}) == node;
+}
+
+static uint32_t seed_after(const struct discovery *discovery, uint32_t node) {
+    CHECK(discovery->setup->node_count > 0);
+    do
+        node = (node + 1) % discovery->setup->node_count;
+    while (!is_seed(discovery, node));
+    return node;
+}
+
 static void ask_next(struct discovery *discovery, struct effects *effects) {
-    uint32_t count = discovery->setup->node_count;
-    CHECK(count > 0);
-    uint32_t node = discovery->asked != NOBODY ? (discovery->asked + 1) % count
-                    : discovery->habit == DISCOVERY_SENTINEL_FIRST
-                        ? 0
-                        : prng_below(&discovery->prng, count);
-    ask(discovery, node, effects);
+    struct node_wish wish = {
+        .prng = discovery->habit == DISCOVERY_SENTINEL_FIRST ? NULL : &discovery->prng};
+    ask(discovery,
+        discovery->asked != NOBODY ? seed_after(discovery, discovery->asked)
+                                   : node_choice(discovery->setup, &wish),
+        effects);
 }
 
 static void on_timer(struct discovery *discovery, struct effects *effects) {
     const struct client_setup *setup = discovery->setup;
+    /* Like the load, it waits for the cluster. A node that is not ready may name any other. */
+    if (request_log_is_early(setup->history->requests, world_now(setup->world).nanoseconds)) {
+        discovery->due = instant_after(discovery->now, (struct duration){CLIENT_WAIT_NANOSECONDS});
+        return;
+    }
     bool is_over =
         world_now(setup->world).nanoseconds >= setup->history->scenario->duration.nanoseconds;
     discovery->due =
@@ -121,7 +140,7 @@ static void on_timer(struct discovery *discovery, struct effects *effects) {
         if (is_over)
             connection_hang_up(&discovery->connections[node], effects);
         else if (discovery->habit == DISCOVERY_SENTINEL_EVENTS &&
-                 !discovery->connections[node].is_open)
+                 !discovery->connections[node].is_open && is_seed(discovery, node))
             dial(discovery, node, effects);
     }
     if (!is_over && (discovery->asked != NOBODY || discovery->habit == DISCOVERY_SENTINEL_RANDOM))

@@ -76,6 +76,18 @@ class Workloads(SimulatorTest):
         self.assertEqual(re.findall(r"kills (n\d)", story), used)
         self.assertNotEqual(*used)
 
+    def test_clients_with_discovery_stay_in_their_data_centre(self) -> None:
+        self.write("duration: 4s\ncluster:\n  nodes: 4\n  node_settings:\n"
+                   "    [{nodes: n1..n2, datacentre: east}, {nodes: n3..n4, datacentre: west}]\n"
+                   "  keyspace: {n: {east: 2, west: 2}, r: local, w: local}\nclients:\n" +
+                   "".join(f"  - {{datacentre: west, count: 2, rate: 10, discovery: {habit}}}\n"
+                           for habit in ("cluster", "sentinel_events", "sentinel_first",
+                                         "sentinel_random")))
+        self.sim("replay", "s.yaml", "--seed", "1", "--history", "history.json")
+        used = {line["node"] for line in map(json.loads, self.read("history.json").splitlines())
+                if line["type"] == "invoke" and line["time"] < 4e9}
+        self.assertEqual(used, {"n3", "n4"})
+
     def test_what_cannot_work_is_refused_with_its_cause(self) -> None:
         self.write(BATCHES)
         for changes, cause in (
