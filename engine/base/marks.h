@@ -100,6 +100,7 @@
     X(SESSION_TIMED_OUT, "the peer of a session has fallen silent")                                \
     X(CATCH_UP_WAITS, "a catch-up waits for the peer's map, or for a first copy")                  \
     X(SESSION_POSTPONED, "a session waits for the peer's session with this node")                  \
+    X(SESSION_LEFT_TO_HINTS, "a session ends, because a backlog of hints is crossing")             \
     X(TREE_FETCHED_WHOLE, "a node lacks so much of a tree that it fetches all of it")              \
     X(TREE_FETCH_RESUMED, "a tree is fetched from the leaf at which that was interrupted")         \
     X(SESSION_PUSHES, "a session sends its own versions of keys that differ")                      \

@@ -46,9 +46,15 @@ uint64_t peer_kind_frame_max(uint32_t kind) {
 #define IS_SET_NUMBER(value) ((value) != 0)
 #define IS_SET_BYTES(value) ((value).size != 0)
 
+static bool tells_of_backlog(const struct peer_message *message) {
+    return (message->kind == PEER_WRITE || message->kind == PEER_TREE_SUMS) &&
+           (message->flags & PEER_FLAG_BACKLOG) != 0;
+}
+
 uint32_t peer_message_version(const struct peer_message *message) {
     /* Kinds are numbered in the order in which versions have added them. */
-    uint32_t version = message->kind < PEER_CENSUS ? PEER_PROTOCOL_OLDEST : PROTOCOL_DEFAULTS;
+    bool is_new = message->kind >= PEER_CENSUS || tells_of_backlog(message);
+    uint32_t version = is_new ? PROTOCOL_DEFAULTS : PEER_PROTOCOL_OLDEST;
 #define AS_RAISE(tag, type, member, since)                                                         \
     if (IS_SET_##type(message->member) && (since) > version && !peer_tag_is_ignorable(tag))        \
         version = (since);

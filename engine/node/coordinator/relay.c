@@ -26,6 +26,9 @@ void relay_pass_on(struct node *node, uint32_t from, const struct peer_message *
     MARK(node, WRITE_RELAYED);
     struct peer_message passed = *message;
     passed.flags = (message->flags & ~(uint32_t)PEER_FLAG_PASS_ON) | PEER_FLAG_PASSED;
+    /* The sender may have heard of the raised version before this node. */
+    if (!cluster_allows(node, PROTOCOL_DEFAULTS))
+        passed.flags &= ~(uint32_t)PEER_FLAG_BACKLOG;
     passed.member = node->member_ids[from];
     for (uint32_t i = 0; i < place->n; i++) {
         uint32_t member = place->list[i];

@@ -114,6 +114,7 @@ struct exchange {
     struct exchange_terms terms;
     uint32_t postponed;          /* times in a row, for the peer's own exchange */
     uint32_t left_to_peer;       /* times in a row, because the peer fetches whole trees itself */
+    uint32_t left_to_hints;      /* times in a row, because a backlog crosses between the two */
     struct instant began_at;
 
     /* What outlasts a link. */

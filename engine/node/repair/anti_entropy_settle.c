@@ -54,12 +54,29 @@ bool exchange_trees_are_changing(struct node *node, const uint32_t *trees, uint3
                          (trees_are_large(node) && are_being_repaired(node, trees, count)));
 }
 
+/* A backlog can take many intervals, and asking again would load the line that it needs. So the
+ * session ends, and the next one comes at its usual time. */
+static bool gives_way_to_backlog(struct node *node, uint32_t member,
+                                 const struct peer_message *sums) {
+    struct exchange *exchange = exchange_at(node, member);
+    bool has_backlog = hint_relay_backlog_arrives(node) || (sums->flags & PEER_FLAG_BACKLOG) != 0;
+    if (!has_backlog || member_is_near(node, member) ||
+        exchange->left_to_hints == EXCHANGE_POSTPONED_MAX)
+        return false;
+    MARK(node, SESSION_LEFT_TO_HINTS, .member = member);
+    exchange->left_to_hints++;
+    exchange_fail(node, member);
+    return true;
+}
+
 bool exchange_awaits_changes(struct node *node, uint32_t member, const struct peer_message *sums) {
     struct exchange *exchange = exchange_at(node, member);
     if (exchange->differing_count == 0)
         exchange->paused = (struct duration){0};
     if (exchange->differing_count == 0 || exchange_terms_is_urgent(&exchange->terms))
         return false;
+    if (gives_way_to_backlog(node, member, sums))
+        return true;
     bool change = exchange_trees_are_changing(node, exchange->differing, exchange->differing_count,
                                               sums->removed) ||
                   (sums->flags & PEER_FLAG_CHANGING) != 0;

@@ -18,6 +18,7 @@
 #include "engine/node/repair/filling.h"
 #include "engine/node/repair/handoff.h"
 #include "engine/node/repair/healing.h"
+#include "engine/node/repair/hints/hint_relay.h"
 #include "engine/node/repair/hints/hint_transfer.h"
 #include "engine/node/repair/hints/leftover_hints.h"
 #include "engine/node/repair/hints/orphan_hints.h"
@@ -40,6 +41,7 @@ struct repair {
     struct healing healing;
     struct losses losses;
     struct filling filling;
+    struct instant backlog_until; /* hint_relay_note_backlog() */
 };
 
 void repair_init(struct node *node);

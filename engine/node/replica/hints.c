@@ -27,6 +27,10 @@ bool hints_are_kept(const struct node *node, uint32_t member) {
     return node->replica->hints.members[member].count > 0;
 }
 
+uint64_t hints_kept_for(const struct node *node, uint32_t member) {
+    return node->replica->hints.members[member].count;
+}
+
 void hints_are_passed_on(struct node *node, uint32_t member) {
     node->replica->hints.members[member].is_passed_on = true;
 }

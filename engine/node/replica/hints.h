@@ -76,6 +76,7 @@ void hints_came(struct node *node, uint32_t member);
 MUST_USE bool hints_next_fresh(struct node *node, uint32_t *member);
 bool hints_are_new_or_orphaned(const struct node *node);
 bool hints_are_kept(const struct node *node, uint32_t member);
+uint64_t hints_kept_for(const struct node *node, uint32_t member);
 /* The member leaves, and its heirs have all that was kept for it when they became its heirs. */
 void hints_are_passed_on(struct node *node, uint32_t member);
 /* Whether its heirs may lack some of that. */

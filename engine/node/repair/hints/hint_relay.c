@@ -5,6 +5,7 @@
 #include "engine/node/peers/peers.h"
 #include "engine/node/repair/handoff.h"
 #include "engine/node/repair/heirs.h"
+#include "engine/node/repair/repair.h"
 #include "engine/node/replica/replica.h"
 
 /* In the place of a request's number, beside that of the slot. */
@@ -35,6 +36,23 @@ bool hint_relay_must_wait(const struct node *node, uint32_t member) {
     return false;
 }
 
+/* --- backlogs --------------------------------------------------------------------------------- */
+
+/* Whether this node keeps more hints for a distant member than one round trip delivers. */
+static bool has_backlog(const struct node *node, uint32_t member) {
+    return cluster_allows(node, PROTOCOL_DEFAULTS) && !member_is_near(node, member) &&
+           hints_kept_for(node, member) > HINT_WINDOW;
+}
+
+void hint_relay_note_backlog(struct node *node) {
+    node->repair->backlog_until =
+        instant_after(node->now, (struct duration){2 * node->config.request_timeout.nanoseconds});
+}
+
+bool hint_relay_backlog_arrives(const struct node *node) {
+    return instant_before(node->now, node->repair->backlog_until);
+}
+
 /* --- sending ---------------------------------------------------------------------------------- */
 
 /* A companion's answer may come after its slot has taken another hint, or after a restart of this
@@ -55,6 +73,8 @@ static bool is_companion(struct node *node, uint32_t member, uint32_t other,
 void hint_relay_plan(struct node *node, uint32_t member, struct hint_slot *slot,
                      const struct placement *place, struct peer_message *message) {
     struct hint_companions *companions = &slot->companions;
+    if (has_backlog(node, member))
+        message->flags |= PEER_FLAG_BACKLOG;
     for (uint32_t i = 0; !slot->heirs_are_needed && i < place->n; i++) {
         if (!is_companion(node, member, place->list[i], place))
             continue;

@@ -39,4 +39,9 @@ bool hint_relay_may_serve(const struct node *node, uint32_t member, uint32_t oth
 /* Whether another member's pass runs that may deliver this member's hints too. */
 bool hint_relay_must_wait(const struct node *node, uint32_t member);
 
+/* A hint has come whose keeper has many more for this data centre. */
+void hint_relay_note_backlog(struct node *node);
+/* Anti-entropy with another data centre would now fetch what the hints are about to bring. */
+bool hint_relay_backlog_arrives(const struct node *node);
+
 #endif
