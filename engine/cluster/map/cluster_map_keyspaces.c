@@ -92,7 +92,7 @@ static bool classes_hold(const struct map_contents *draft) {
 
 static bool file_anew(struct map_contents *draft) {
     struct copy_places classes[MAP_CLASSES_MAX];
-    uint8_t count = 0;
+    uint8_t count = 0, chosen[MAP_KEYSPACES_MAX];
     for (uint32_t i = 0; i < draft->next_keyspace_count; i++) {
         struct copy_places places = places_of(draft, &draft->next_keyspaces[i]);
         uint8_t at = 0;
@@ -102,8 +102,10 @@ static bool file_anew(struct map_contents *draft) {
             return false;
         classes[at] = places;
         count = at == count ? (uint8_t)(count + 1) : count;
-        draft->next_keyspaces[i].key_class = at;
+        chosen[i] = at;
     }
+    for (uint32_t i = 0; i < draft->next_keyspace_count; i++)
+        draft->next_keyspaces[i].key_class = chosen[i];
     draft->filed = draft->version;
     return true;
 }

@@ -19,7 +19,8 @@
 #include "engine/cluster/map/cluster_map.h"
 
 void map_draft_set_keyspace(struct map_contents *draft, const struct keyspace_config *keyspace);
-/* After the last of these. False when keyspaces would differ in too many ways at once. */
+/* After the last of these. False when keyspaces would differ in too many ways at once. The next
+ * ones then have their new places, and still their former classes. */
 MUST_USE bool map_draft_settle_keyspaces(struct map_contents *draft, struct buffer *problem);
 /* All partitions have moved: what was to come is there. */
 void map_draft_take_next_keyspaces(struct map_contents *draft);

@@ -4,6 +4,7 @@
 #include "engine/base/text.h"
 #include "engine/cluster/map/cluster_map_keyspaces.h"
 #include "engine/cluster/map/cluster_map_rules.h"
+#include "engine/placement/key_places.h"
 
 static struct centres centres_left(const struct map_contents *draft,
                                    const struct keyspace_config *keyspace, struct bytes heir) {
@@ -26,6 +27,36 @@ static bool complain(struct buffer *problem, const struct keyspace_config *keysp
     return false;
 }
 
+/* Keyspaces of one class that name data centres name the same ones, and so stay together. Only a
+ * plain n can part from them, and needs a class of its own then. False when none does. */
+static bool keep_one_in_its_class(struct map_contents *draft) {
+    const struct keyspace_config *all = draft->next_keyspaces;
+    const struct keyspace_config *end = all + draft->next_keyspace_count;
+    for (const struct keyspace_config *plain = all; plain < end; plain++) {
+        for (const struct keyspace_config *named = all; named < end; named++) {
+            if (plain->centres.count > 0 || named->centres.count == 0 ||
+                plain->key_class != named->key_class || key_places(plain) == key_places(named))
+                continue;
+            struct keyspace_config keyspace = *plain;
+            keyspace_config_shrink(&keyspace, &named->centres);
+            map_draft_set_keyspace(draft, &keyspace);
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The operator cannot change keyspaces first, so a lack of classes must not refuse the map. */
+static bool settle(struct map_contents *draft, struct buffer *problem) {
+    size_t before = problem->size;
+    while (!map_draft_settle_keyspaces(draft, problem)) {
+        if (!keep_one_in_its_class(draft))
+            return false;
+        problem->size = before;
+    }
+    return true;
+}
+
 bool lost_centres_drop(struct map_contents *draft, struct bytes heir, bool *has_dropped,
                        struct buffer *problem) {
     uint32_t count;
@@ -43,5 +74,5 @@ bool lost_centres_drop(struct map_contents *draft, struct bytes heir, bool *has_
         map_draft_set_keyspace(draft, &keyspace);
         *has_dropped = true;
     }
-    return !*has_dropped || map_draft_settle_keyspaces(draft, problem);
+    return !*has_dropped || settle(draft, problem);
 }

@@ -6,6 +6,9 @@
  * The quorums follow as they do for `dunlin cluster keyspace n=...`. That command cannot do this
  * job, because it may need the votes of the lost data centre.
  *
+ * A plain n stays as it is, unless the classes would not suffice (cluster_map_keyspaces.h). It then
+ * takes the new n of a keyspace that has had the same replicas.
+ *
  *     if (!lost_centres_drop(&draft, heir, &has_dropped, &problem)) ...
  */
 #ifndef DUNLIN_CLUSTER_LOST_CENTRES_H

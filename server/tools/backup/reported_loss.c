@@ -2,7 +2,7 @@
 
 #include "engine/base/min_max.h"
 #include "server/tools/backup/transfer.h"
-#include "server/tools/cluster/status/status_screen.h"
+#include "server/tools/cluster/view/loss_lines.h"
 
 static uint64_t count_lost_partitions(const struct cluster_view *view) {
     uint64_t count = 0;

@@ -1,18 +1,13 @@
 #include "server/tools/cluster/loss_command.h"
 
-#include "engine/base/check.h"
 #include "server/client/change_client.h"
 #include "server/options/options.h"
 #include "server/subcommand.h"
-#include "server/tools/cluster/loss_comparison.h"
-#include "server/tools/cluster/status/status_screen.h"
-#include "server/tools/cluster/view/cluster_options.h"
-#include "server/tools/cluster/view/cluster_view.h"
+#include "server/tools/cluster/change/loss_acceptance.h"
+#include "server/tools/cluster/view/loss_lines.h"
 
 #include <poll.h>
 #include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 static const char USAGE[] =
     "usage: dunlin cluster accept-loss [KEYSPACE ...] [--yes] [OPTIONS]\n"
@@ -37,175 +32,36 @@ static const char USAGE[] =
     "  dunlin cluster accept-loss --yes\n"
     "  dunlin cluster accept-loss default --yes\n";
 
-enum { EXIT_GOES_ON = 3, EXIT_NEW_LOSS = 4 };
-enum { PAUSE_MILLISECONDS = 250, PATIENCE_MILLISECONDS = 60000, WORDS_BEFORE_KEYSPACES = 3 };
+enum { PAUSE_MILLISECONDS = 250, PATIENCE_MILLISECONDS = 60000 };
 
-struct description {
-    redisReply *reply; /* engine/node/repair/acceptance.h; null: the node has given none */
-    bool is_of_0_9;    /* The node cannot give one. */
-};
-
-struct work {
-    struct cluster_options options;
-    struct operands keyspaces; /* none: all */
-    /* The nodes describe their losses before the view that is shown, so that has them all. */
-    struct cluster_view described, shown;
-    struct description *descriptions; /* by the nodes of `described` */
-};
-
-static bool take_view(const struct work *work, struct cluster_view *view) {
-    cluster_view_take(view, work->options.access.addresses, work->options.access.count);
-    if (view->state == CLUSTER_UNREACHABLE)
-        (void)fprintf(stderr, "dunlin: %s\n", view->problem);
-    return view->state != CLUSTER_UNREACHABLE;
-}
-
-/* --- keyspaces -------------------------------------------------------------------------------- */
-
-static bool has_name(const struct cluster_view *view, uint32_t keyspace, const char *name) {
-    return bytes_equal(view->keyspaces[keyspace].config.name, bytes_of_text(name));
-}
-
-static bool is_chosen(const struct work *work, const struct cluster_view *view, uint32_t keyspace) {
-    bool is = work->keyspaces.count == 0;
-    for (int i = 0; i < work->keyspaces.count; i++)
-        is |= has_name(view, keyspace, work->keyspaces.items[i]);
-    return is;
-}
-
-static const char *find_unknown_keyspace(const struct work *work) {
+static const char *find_unknown_keyspace(const struct loss_acceptance *work) {
     for (int i = 0; i < work->keyspaces.count; i++) {
         bool is_known = false;
         for (uint32_t j = 0; j < work->shown.keyspace_count; j++)
-            is_known |= has_name(&work->shown, j, work->keyspaces.items[i]);
+            is_known |=
+                loss_acceptance_keyspace_has_name(&work->shown, j, work->keyspaces.items[i]);
         if (!is_known)
             return work->keyspaces.items[i];
     }
     return NULL;
 }
 
-/* A bad block that is given up is reported once more, as a lost range of keys. */
-static bool is_over(const struct work *work, const struct cluster_view *view) {
-    bool is = true;
-    for (uint32_t i = 0; i < view->keyspace_count; i++)
-        is &= !is_chosen(work, view, i) || view->keyspaces[i].lost_partitions == 0;
-    for (uint32_t i = 0; work->keyspaces.count == 0 && i < view->node_count; i++) {
-        const struct node_view *node = &view->nodes[i];
-        is &= node->damages + node->blocks_unreadable + node->partitions_with_holes == 0 &&
-              !node_view_has_lost(node);
-    }
-    return is;
-}
-
-/* --- one node --------------------------------------------------------------------------------- */
-
-static struct client_options options_of(const struct node_view *node) {
-    return (struct client_options){.address = node->address, .answer_seconds = ANSWER_SECONDS};
-}
-
-static int complain(const struct node_view *node, const char *problem) {
-    (void)fprintf(stderr, "dunlin: %s: %s\n", node->name, problem);
-    return EXIT_FAILED;
-}
-
-static bool describe(const struct node_view *node, struct description *description) {
-    struct client_options options = options_of(node);
-    struct client_problem problem = {0};
-    description->reply = client_ask_once(&options, &problem, "DLOSS DESCRIBE");
-    description->is_of_0_9 = strstr(problem.sentence, "unknown subcommand") != NULL;
-    if (description->reply != NULL || description->is_of_0_9 || !node_view_has_lost(node))
-        return true;
-    (void)complain(node, problem.sentence);
-    return false;
-}
-
-/* The description of a node that has not answered for the screen counts for nothing. */
-static struct description description_of(const struct work *work, const char *name) {
-    uint32_t described = cluster_view_find(&work->described, name);
-    uint32_t shown = cluster_view_find(&work->shown, name);
-    if (described == work->described.node_count || shown == work->shown.node_count ||
-        !work->shown.nodes[shown].answers)
-        return (struct description){0};
-    return work->descriptions[described];
-}
-
-/* Without a description, this is the request that release 0.9 knows. */
-static int send_acceptance(const struct work *work, const struct node_view *node,
-                           const redisReply *description) {
-    const char *words[WORDS_BEFORE_KEYSPACES + NODE_KEYSPACES_MAX] = {"DLOSS", "ACCEPT"};
-    size_t sizes[WORDS_BEFORE_KEYSPACES + NODE_KEYSPACES_MAX] = {strlen(words[0]),
-                                                                 strlen(words[1])};
-    int count = 2;
-    if (description != NULL) {
-        words[count] = description->str;
-        sizes[count++] = description->len;
-        for (int i = 0; i < work->keyspaces.count; i++) {
-            words[count] = work->keyspaces.items[i];
-            sizes[count++] = strlen(work->keyspaces.items[i]);
-        }
-    }
-    struct client client = {0};
-    struct client_options options = options_of(node);
-    if (client_open(&client, &options))
-        (void)redisAppendCommandArgv(client.connection, count, words, sizes);
-    redisReply *reply = client_receive(&client);
-    int code = reply == NULL ? complain(node, client.problem.sentence)
-               : bytes_equal(reply_bytes(reply), bytes_of_text("OK")) ? EXIT_GOES_ON
-                                                                      : EXIT_NEW_LOSS;
-    freeReplyObject(reply);
-    client_close(&client);
-    return code;
-}
-
-static int accept_on_0_9(const struct work *work, const struct cluster_view *view, uint32_t node) {
-    bool has_chosen = work->keyspaces.count == 0;
-    bool has_others = !has_chosen && view->nodes[node].blocks_bad > 0;
-    if (losses_have_grown(&work->shown, view, node))
-        return EXIT_NEW_LOSS;
-    for (uint32_t i = 0; i < view->keyspace_count; i++) {
-        if (losses_meet_keyspace(view, node, i))
-            *(is_chosen(work, view, i) ? &has_chosen : &has_others) = true;
-    }
-    if (has_chosen && has_others)
-        return complain(&view->nodes[node],
-                        "runs release 0.9, which would accept its other losses too");
-    return has_chosen ? send_acceptance(work, &view->nodes[node], NULL) : EXIT_GOES_ON;
-}
-
-/* --- the cluster ------------------------------------------------------------------------------ */
-
-static int accept_once(const struct work *work, const struct cluster_view *view) {
-    int code = EXIT_GOES_ON;
-    for (uint32_t i = 0; code == EXIT_GOES_ON && i < view->node_count; i++) {
-        const struct node_view *node = &view->nodes[i];
-        struct description description = description_of(work, node->name);
-        if (!node_view_has_lost(node))
-            continue;
-        if (description.is_of_0_9)
-            code = accept_on_0_9(work, view, i);
-        else if (description.reply == NULL)
-            code = EXIT_NEW_LOSS;
-        else
-            code = send_acceptance(work, node, description.reply);
-    }
-    return code == EXIT_GOES_ON && is_over(work, view) ? EXIT_DONE : code;
-}
-
-static void print_what_is_left(const struct work *work, const char *sentence) {
+static void print_what_is_left(const struct loss_acceptance *work, const char *sentence) {
     struct cluster_view view;
     puts(sentence);
-    if (take_view(work, &view))
+    if (loss_acceptance_take_view(work, &view))
         (void)status_losses_print(stdout, &view);
     cluster_view_free(&view);
 }
 
-static int accept_shown(const struct work *work) {
+static int accept_shown(const struct loss_acceptance *work) {
     uint64_t until = change_milliseconds_now() + PATIENCE_MILLISECONDS;
-    int code = accept_once(work, &work->shown);
+    int code = loss_acceptance_send(work, &work->shown);
     while (code == EXIT_GOES_ON && change_milliseconds_now() < until) {
         struct cluster_view view;
         (void)poll(NULL, 0, PAUSE_MILLISECONDS);
-        code = take_view(work, &view) ? accept_once(work, &view) : EXIT_FAILED;
+        code = loss_acceptance_take_view(work, &view) ? loss_acceptance_send(work, &view)
+                                                      : EXIT_FAILED;
         cluster_view_free(&view);
     }
     if (code == EXIT_NEW_LOSS)
@@ -219,21 +75,9 @@ static int accept_shown(const struct work *work) {
     return code;
 }
 
-static bool describe_all(struct work *work) {
-    if (!take_view(work, &work->described))
-        return false;
-    work->descriptions = calloc(work->described.node_count, sizeof *work->descriptions);
-    CHECK(work->descriptions != NULL);
-    for (uint32_t i = 0; i < work->described.node_count; i++) {
-        const struct node_view *node = &work->described.nodes[i];
-        if (node->answers && !describe(node, &work->descriptions[i]))
-            return false;
-    }
-    return true;
-}
-
-static int run(struct work *work, bool is_sure) {
-    if ((is_sure && !describe_all(work)) || !take_view(work, &work->shown))
+static int run(struct loss_acceptance *work, bool is_sure) {
+    if ((is_sure && !loss_acceptance_describe(work)) ||
+        !loss_acceptance_take_view(work, &work->shown))
         return EXIT_FAILED;
     const char *unknown = find_unknown_keyspace(work);
     if (unknown != NULL)
@@ -242,7 +86,7 @@ static int run(struct work *work, bool is_sure) {
         puts("No node that answers reports a loss.");
         return EXIT_DONE;
     }
-    if (work->keyspaces.count > 0 && is_over(work, &work->shown)) {
+    if (work->keyspaces.count > 0 && loss_acceptance_is_over(work, &work->shown)) {
         puts("No node that answers reports a loss in the named keyspaces.");
         return EXIT_DONE;
     }
@@ -255,7 +99,7 @@ static int run(struct work *work, bool is_sure) {
 }
 
 int run_cluster_accept_loss(int argc, char **argv) {
-    struct work work = {0};
+    struct loss_acceptance work = {0};
     bool is_sure = false;
     const struct option_row rows[] = {
         ACCESS_OPTIONS(&work.options.access,
@@ -268,10 +112,6 @@ int run_cluster_accept_loss(int argc, char **argv) {
         return options_refuse("no cluster has so many keyspaces");
     cluster_options_settle(&work.options);
     int code = run(&work, is_sure);
-    for (uint32_t i = 0; work.descriptions != NULL && i < work.described.node_count; i++)
-        freeReplyObject(work.descriptions[i].reply);
-    free(work.descriptions);
-    cluster_view_free(&work.described);
-    cluster_view_free(&work.shown);
+    loss_acceptance_deinit(&work);
     return code;
 }

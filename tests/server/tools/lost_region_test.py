@@ -1,4 +1,5 @@
 """The nodes of one data centre give up another one that is destroyed, and had the majority."""
+import re
 import shutil
 import tempfile
 import unittest
@@ -55,6 +56,45 @@ class LostRegionTest(ClusterTest):
 
         self.nodes.launch("n1")
         wait_until(lambda: "was removed from the cluster" in self.nodes.log("n1"), "n1 is refused")
+
+    def lose_the_east_and_disks(self, *names):
+        self.nodes.kill(*EAST, *names)
+        for name in names:
+            shutil.rmtree(self.nodes.data(name))
+            self.nodes.launch(name)
+        for name in names:
+            wait_until(lambda: self.nodes.info(name)["partitions_with_holes"] != "0", "holes")
+
+    def test_one_command_also_accepts_the_named_loss_of_a_survivors_disk(self):
+        self.begin(SETTINGS + "  - {name: pair, prefix: 'pair:', n: {east: 1, west: 1}}\n")
+        self.lose_the_east_and_disks("n5")
+        shown = self.give_up("--datacentre", "east", "--accept-loss", "--wait", "60s")
+        self.assertIn("Keyspace pair may lose", shown)
+        self.assertNotIn("not accepted", shown)
+        wait_until(lambda: ask(self.west, "INCR", "cas:counter"), "linearizable keys work")
+
+    def test_a_loss_that_was_not_named_stays_reported(self):
+        self.begin(SETTINGS + "  - {name: pair, prefix: 'pair:', n: {east: 1, west: 1}}\n"
+                              "  - {name: own, prefix: 'own:', n: {west: 1}}\n")
+        self.lose_the_east_and_disks("n5")
+        shown = self.give_up("--datacentre", "east", "--accept-loss")
+        self.assertEqual(re.findall(r"Keyspace (\w+) may have lost", shown), ["own"])
+        self.assertNotIn("Keyspace own may lose", shown)
+        self.assertIn("not accepted", shown)
+        self.assertNotEqual(self.nodes.info("n5")["partitions_with_losses"], "0")
+
+    def test_too_many_different_n_do_not_refuse_a_give_up(self):
+        counts = ["{east: 3, west: 2}", "{east: 1, west: 1}", "2", "{east: 2, west: 1}", "3",
+                  "{east: 2, west: 2}", "4", "{east: 1, west: 2}", "{east: 3, west: 1}",
+                  "{west: 2}", "{east: 3}"]
+        self.begin("keyspaces:\n" + "".join(
+            f"  - {{name: k{i}, prefix: '{f'k{i}:' if i else ''}', n: {n}}}\n"
+            for i, n in enumerate(counts)))
+        self.nodes.kill(*EAST)
+        shown = self.give_up("--datacentre", "east", "--move-to", "west", "--accept-loss", "--wait")
+        self.assertRegex(shown, r"The n of keyspace k\d becomes \{west: \d\}")
+        self.assertEqual(ask_all(self.west, [("SET", f"k{i}:", 1) for i in range(len(counts))]),
+                         [b"OK"] * len(counts))
 
     def test_a_keyspace_without_another_data_centre_moves_only_where_the_operator_says(self):
         self.begin(SETTINGS + REGIONAL)

@@ -1,18 +1,23 @@
 #include "server/tools/cluster/change/change_force.h"
 
 #include "engine/base/hash.h"
+#include "engine/base/min_max.h"
 #include "engine/base/text.h"
 #include "engine/cluster/map/cluster_map_change.h"
 #include "server/subcommand.h"
-#include "server/tools/cluster/change/change_force_losses.h"
+#include "server/tools/cluster/change/change_force_accept.h"
 #include "server/tools/cluster/change/change_wait.h"
 
 #include <stdio.h>
+
+/* Without --wait: how long nodes may take to fetch what is left, before they accept a loss. */
+enum { ACCEPT_SECONDS = 60 };
 
 struct force {
     const struct change_options *options;
     char **names;
     int count;
+    struct named_losses *named; /* by the last attempt */
 };
 
 static bool complain(struct buffer *problem, struct bytes name, const char *why) {
@@ -76,18 +81,41 @@ static bool ask_member(const struct map_member *member, struct map_fate *fate,
 
 /* The map names the disks that the members had before this look. If one is replaced afterwards, its
  * node does not agree. */
-static bool has_consent(const struct change_options *options, const struct map_contents *map,
+static bool has_consent(const struct force *force, const struct map_contents *map,
                         const struct map_fate *fates, struct buffer *problem) {
-    bool gives_up = false, may_lose = false;
+    const struct change_options *options = force->options;
+    bool gives_up = false;
     for (uint32_t i = 0; i < map->member_count; i++)
         gives_up |= fates[i].is_lost || map->members[i].standing == STANDING_LOST;
+    named_losses_clear(force->named);
     if (gives_up &&
-        !change_force_losses_show(&options->common.access, map, fates, &may_lose, problem))
+        !change_force_losses_show(&options->common.access, map, fates, force->named, problem))
         return false;
-    if (may_lose && !options->accepts_loss)
+    if (force->named->any && !options->accepts_loss)
         text_append(problem, "nothing is forced: bring a lost node back with its disk, or add "
                              "--accept-loss");
-    return !may_lose || options->accepts_loss;
+    return !force->named->any || options->accepts_loss;
+}
+
+/* engine/cluster/map/lost_centres.h says when a plain n comes to name data centres. */
+static void tell_of_plain_keyspaces(const struct map_contents *now,
+                                    const struct map_contents *then) {
+    uint32_t before_count, count;
+    const struct keyspace_config *before = map_target_keyspaces(now, &before_count);
+    const struct keyspace_config *after = map_target_keyspaces(then, &count);
+    for (const struct keyspace_config *next = after; next < after + count; next++) {
+        if (next->centres.count == 0 ||
+            map_keyspace_at(before, before_count, keyspace_scope(next))->centres.count > 0)
+            continue;
+        struct buffer centres = {0};
+        centres_append(&centres, &next->centres);
+        printf("The n of keyspace %.*s becomes %.*s, because keyspaces would have too many "
+               "different n. You can change it once the move has ended.\n",
+               (int)next->name.size, (const char *)next->name.data, (int)centres.size,
+               (const char *)centres.data);
+        buffer_deinit(&centres);
+    }
+    (void)fflush(stdout);
 }
 
 /* A node that joins lacks data, and one that leaves cannot be kept. */
@@ -122,20 +150,38 @@ static struct cluster_map *edit(const struct cluster_map *map, const void *wante
         changes |= fates[i].is_lost || fates[i].life != member->life;
     }
     struct cluster_map *next = changes ? cluster_map_force(map, fates, problem) : NULL;
-    if (next == NULL || has_consent(force->options, now, fates, problem))
+    if (next != NULL)
+        tell_of_plain_keyspaces(now, cluster_map_contents(next));
+    if (next == NULL || has_consent(force, now, fates, problem))
         return next;
     cluster_map_destroy(next);
     return NULL;
 }
 
+/* Takes the time of the acceptance from the patience of --wait. */
+static void accept_named(struct change_options *options, const struct named_losses *named) {
+    struct cluster_options *common = &options->common;
+    uint64_t began = change_milliseconds_now();
+    change_force_accept(&common->access, named, cluster_map_contents(options->client.map)->version,
+                        common->waits ? common->patience : duration_of_seconds(ACCEPT_SECONDS));
+    uint64_t used = duration_of_milliseconds(change_milliseconds_now() - began).nanoseconds;
+    if (common->patience.nanoseconds > 0)
+        common->patience.nanoseconds -= min_u64(used, common->patience.nanoseconds - 1);
+}
+
 int change_force(struct change_options *options, char **names, int count) {
     struct change_client *client = &options->client;
-    const struct force force = {options, names, count};
-    if (!change_client_edit(client, edit, &force)) {
-        fprintf(stderr, "dunlin: %s\n", client->node.problem.sentence);
+    struct named_losses named = {0};
+    const struct force force = {options, names, count, &named};
+    bool is_forced = change_client_edit(client, edit, &force);
+    fprintf(stderr, "dunlin: %s\n",
+            is_forced ? "all nodes that stay have agreed, and the map can change again"
+                      : client->node.problem.sentence);
+    if (is_forced && named.any && options->accepts_loss)
+        accept_named(options, &named);
+    named_losses_clear(&named);
+    if (!is_forced)
         return EXIT_FAILED;
-    }
-    fputs("dunlin: all nodes that stay have agreed, and the map can change again\n", stderr);
     if (!options->common.waits)
         return EXIT_DONE;
     bool have_moved = change_wait(client, options->common.patience);

@@ -31,9 +31,5 @@ void status_verdict_print(const struct screen *screen, const struct cluster_view
 void status_hosts_print(const struct screen *screen, const struct cluster_view *view);
 /* To standard output, as an object on one line: docs/monitoring.md lists its fields. */
 void status_json_print(const struct cluster_view *view);
-/* A line for each kind of loss that a node reports. False when there is none. */
-bool status_losses_print(FILE *file, const struct cluster_view *view);
-/* A line for each keyspace that may have lost writes. False when there is none. */
-bool status_lost_keyspaces_print(FILE *file, const struct cluster_view *view);
 
 #endif

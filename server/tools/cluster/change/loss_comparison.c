@@ -1,4 +1,4 @@
-#include "server/tools/cluster/loss_comparison.h"
+#include "server/tools/cluster/change/loss_comparison.h"
 
 enum { LOST = COPY_IS_HOPELESS | COPY_IS_LOST };
 
