@@ -9,7 +9,7 @@
 #include "server/tools/backup/backup_commands.h"
 
 /* Waits until the change is complete. False after a message: no key may be restored. With
- * --keep-keyspaces it changes nothing, and only checks where the keys would be stored. */
+ * --keep-keyspaces it changes nothing, and only checks where and how keys would be stored. */
 MUST_USE bool restore_keyspaces(const struct backup_options *options,
                                 const struct map_contents *saved);
 

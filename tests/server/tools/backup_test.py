@@ -126,9 +126,9 @@ class Backup(BackupTest):
         self.create(old)
         new = self.cluster(1, "limits: {value: 100}\n")
         self.assertRegex(self.restore(new, "--partial", "--weaken-keyspaces", code=1),
-                         "(?s)data centre east.*--keep-keyspaces")
+                         "(?s)lacks hosts for n {east: 1}.*use --other-datacentres")
         self.assertEqual(new.contents(), {})
-        self.assertRegex(self.restore(new, "--keep-keyspaces", "--partial", code=3),
+        self.assertRegex(self.restore(new, "--other-datacentres", "--partial", code=3),
                          "too large.*: large")
         self.assertEqual(new.contents(), {b"small": [b"x"]})
 
