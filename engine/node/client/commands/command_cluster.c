@@ -32,8 +32,8 @@ static bool is_alive(const struct session *session, uint32_t member) {
            membership_is_usable(node_membership(session->node), member);
 }
 
-static bool is_in(const struct session *session, uint32_t member, struct bytes centre) {
-    return bytes_equal(node_member(session->node, member)->datacentre, centre);
+static bool is_in(const struct node *node, uint32_t member, struct bytes centre) {
+    return bytes_equal(node_member(node, member)->datacentre, centre);
 }
 
 static void put_node_id(struct session *session, struct buffer *out, uint32_t member) {
@@ -45,8 +45,17 @@ static void put_node_id(struct session *session, struct buffer *out, uint32_t me
 
 /* --- ranges of slots -------------------------------------------------------------------------- */
 
+/* Libraries refresh their slots from any node that they have heard of, and a distant one would name
+ * distant masters. So a slot with a master in this data centre lists no replica elsewhere. */
 static void list_members(uint32_t partition, struct slot_range *range) {
-    range->member_count = slots_rank(&range->view, (uint16_t)partition, range->members);
+    uint32_t count = slots_rank(&range->view, (uint16_t)partition, range->members);
+    const struct slot_view *view = &range->view;
+    bool stays = count > 0 && is_in(view->node, range->members[0], view->centre);
+    range->member_count = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        if (!stays || is_in(view->node, range->members[i], view->centre))
+            range->members[range->member_count++] = range->members[i];
+    }
 }
 
 static bool same_members(const struct slot_range *left, const struct slot_range *right) {
@@ -225,7 +234,7 @@ static void put_nodes(struct session *session, struct buffer *out) {
         text_append_u64(text, endpoint.port);
         text_append(text, "@0 ");
         append_role(session, text, i,
-                    has_slots[i] || is_in(session, i, view.centre) ? i : first_master);
+                    has_slots[i] || is_in(session->node, i, view.centre) ? i : first_master);
         append_slots_of(session, text, &view, i);
         text_append(text, "\n");
     }

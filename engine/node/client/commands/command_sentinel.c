@@ -95,13 +95,15 @@ static void answer_replicas(struct session *session, uint32_t master, struct buf
     resp_put_array(out, 0);
 }
 
-/* Those of this data centre come first. Old releases of go-redis dial the field `name`. */
+/* Libraries ask any Sentinel that they have heard of, and a distant one names a distant master. So
+ * those are listed only if this node is alone in its data centre. Old releases of go-redis dial the
+ * field `name`. */
 static void answer_sentinels(struct session *session, uint32_t master, struct buffer *out) {
     (void)master;
     struct node *node = session->node;
     struct bytes centre = node_member(node, node_self(node))->datacentre;
     uint32_t listed[SENTINELS_LISTED_MAX], count = 0;
-    for (int is_near = 1; is_near >= 0; is_near--) {
+    for (int is_near = 1; is_near >= 0 && count == 0; is_near--) {
         for (uint32_t i = 0; members_next(node, &i) && count < SENTINELS_LISTED_MAX; i++) {
             const struct member_config *member = node_member(node, i);
             if (i != node_self(node) && member_client_address(member).size > 0 &&
