@@ -26,11 +26,13 @@ def in_background(function, *arguments):
 
 class DividedCluster(Cluster):
     """No byte passes a link that has all nodes of `cut` among its ends. So one name cuts that node
-    off from its peers, and two names break the link between them."""
+    off from its peers, and two names break the link between them. Nor does any pass between the nodes
+    of `side` and the others."""
 
     def __init__(self, *arguments):
         super().__init__(*arguments)
         self.cut = set()
+        self.side = set()
         self.relays = {name: socket.create_server(("127.0.0.1", 0)) for name in self.ports}
         for name in self.ports:
             in_background(self.accept, name)
@@ -60,7 +62,7 @@ class DividedCluster(Cluster):
         with source, contextlib.suppress(OSError):
             source.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             while data := source.recv(65536):
-                while set() < self.cut <= ends:
+                while set() < self.cut <= ends or (ends & self.side and ends - self.side):
                     time.sleep(0.05)
                 target.sendall(data)
         with contextlib.suppress(OSError):

@@ -42,7 +42,7 @@ static void take_members(struct cluster_view *view) {
         struct copies_member *member = &view->copies.members[i];
         bool fails = node->state == STATE_DISK_FULL || node->state == STATE_DISK_FAILS;
         member->serves = (node->state == STATE_UP || fails) && !node->awaits_founding;
-        member->takes_writes = !fails && !node->is_short_of_memory;
+        member->takes_writes = !node->has_disk_fault && !node->is_short_of_memory;
         member->takes_hints = !node->is_full_of_hints;
         member->lacks_floor = lacks_floor(&view->answers[i]);
         member->has_disk = node->agrees;

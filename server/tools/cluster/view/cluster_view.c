@@ -268,6 +268,8 @@ static void judge_nodes(struct cluster_view *view) {
             take_figures(view, i);
             node->state = own_state(node, answer->info);
             check_cluster_id(view, i);
+            node->has_disk_fault =
+                node->state == STATE_DISK_FULL || node->state == STATE_DISK_FAILS;
             differing_settings_add(&view->settings, answer->settings);
             continue;
         }

@@ -50,6 +50,7 @@ struct node_view {
     bool answers;         /* the figures below are known */
     bool agrees;          /* the same members and partitions: what it says of them counts */
     bool is_short_of_memory, is_full_of_hints;
+    bool has_disk_fault; /* full or failing, also where `state` says that it is cut off */
     uint64_t uptime_seconds, clients, keys, bytes;
     uint64_t hints_kept; /* by it for others */
     uint64_t hints_due;  /* for it, kept by others */
