@@ -297,10 +297,6 @@ void change_keyspace_warn_of_one_copy(const struct keyspace_config *keyspace, ui
     text_append(to, "` and commit\n");
 }
 
-static bool reads_meet_writes(const struct keyspace_config *keyspace) {
-    return keyspace->r + keyspace->w > keyspace->n;
-}
-
 static bool needs_all(const struct keyspace_config *keyspace) {
     return !keyspace->sloppy && keyspace->n > 1 &&
            (keyspace->w == keyspace->n || keyspace->r == keyspace->n);
@@ -340,7 +336,7 @@ void change_keyspace_warn(const struct map_contents *now, const struct map_conte
         warn_if_kept(now, next, to);
         if (keyspace_spreads_further(before, next))
             warn_of_other_centres(before, next, to);
-        if (reads_meet_writes(before) && !reads_meet_writes(next)) {
+        if (keyspace_reads_see_all_writes(before) && !keyspace_reads_see_all_writes(next)) {
             change_keyspace_append_name(to, next);
             text_append(to, ": a read may miss the last write from then on, because r + w is not "
                             "more than n\n");

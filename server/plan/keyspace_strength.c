@@ -10,8 +10,14 @@ static bool loses_replicas(const struct keyspace_config *now, const struct keysp
            (now->centres.count > 0 && !centres_equal(&now->centres, &next->centres));
 }
 
+bool keyspace_reads_see_all_writes(const struct keyspace_config *keyspace) {
+    return keyspace->r + keyspace->w > keyspace->n ||
+           (keyspace->r_place == QUORUM_LOCAL && keyspace->w_place == QUORUM_EACH) ||
+           (keyspace->r_place == QUORUM_EACH && keyspace->w_place == QUORUM_LOCAL);
+}
+
 static bool loses_overlap(const struct keyspace_config *now, const struct keyspace_config *next) {
-    return now->r + now->w > now->n && next->r + next->w <= next->n;
+    return keyspace_reads_see_all_writes(now) && !keyspace_reads_see_all_writes(next);
 }
 
 /* Paxos reads the latest write, however few replicas it waits for. */

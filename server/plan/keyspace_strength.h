@@ -18,5 +18,8 @@ bool keyspace_spreads_further(const struct keyspace_config *now,
  * still weaken either. Its texts are borrowed from both. */
 struct keyspace_config keyspace_strengthened(const struct keyspace_config *base,
                                              const struct keyspace_config *least);
+/* Whether every read quorum meets every write quorum, wherever their clients are. A majority in
+ * each data centre meets a majority in any one, although r + w may not be more than n. */
+bool keyspace_reads_see_all_writes(const struct keyspace_config *keyspace);
 
 #endif

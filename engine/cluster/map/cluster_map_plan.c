@@ -122,8 +122,9 @@ bool map_draft_apply_staged(struct map_contents *draft, struct buffer *problem) 
     /* The members that stay decide on the next map, so they must not become few in one step. */
     uint32_t staying = count_serving(draft);
     if (staying > 0 && staying * 2 < serving) {
-        text_append(problem, "more than half of the serving members would leave at once: remove "
-                             "some of them later");
+        text_append(problem, "more than half of the serving members would leave at once: commit "
+                             "a plan that removes at most half, wait for its end, and then "
+                             "remove the rest");
         return false;
     }
     map_draft_arrange(draft);

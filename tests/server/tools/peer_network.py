@@ -26,8 +26,8 @@ def in_background(function, *arguments):
 
 class DividedCluster(Cluster):
     """No byte passes a link that has all nodes of `cut` among its ends. So one name cuts that node
-    off from its peers, and two names break the link between them. Nor does any pass between the nodes
-    of `side` and the others."""
+    off from its peers, and two names break the link between them. Nor does any pass between the
+    nodes of `side` and the others."""
 
     def __init__(self, *arguments):
         super().__init__(*arguments)

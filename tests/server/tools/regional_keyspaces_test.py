@@ -4,11 +4,13 @@ import json
 import os
 import re
 import shutil
+import subprocess
 import tempfile
 import unittest
 
 from backup_test import QUICK, BackupTest, flip
-from real_cluster import Cluster, ask, ask_all, wait_until
+from peer_network import DividedCluster
+from real_cluster import DUNLIN, Cluster, ask, ask_all, wait_until
 
 EAST, WEST = ("n1", "n3", "n5"), ("n2", "n4", "n6")
 SHARED = "keyspaces:\n  - {name: default, n: {east: 1, west: 1}}\n"
@@ -28,10 +30,13 @@ class TwoCentres(Cluster):
         return f"datacentre: {'east' if name in EAST else 'west'}, "
 
 
+class DividedCentres(TwoCentres, DividedCluster):
+    pass
+
+
 class RegionalKeyspaces(BackupTest):
-    def start(self, count, keyspaces):
-        cluster = TwoCentres(f"{tempfile.mkdtemp(dir=self.directory)}/cluster", count,
-                             QUICK + keyspaces)
+    def start(self, count, keyspaces, kind=TwoCentres):
+        cluster = kind(f"{tempfile.mkdtemp(dir=self.directory)}/cluster", count, QUICK + keyspaces)
         self.addCleanup(cluster.kill)
         cluster.start()
         self.tool(cluster, "health", "--wait", "100s")
@@ -105,9 +110,70 @@ class RegionalKeyspaces(BackupTest):
         old.kill()
         new = self.start(4, "")
         self.assertRegex(self.restore(new, code=1),
-                         r"backup's \(default: n \{east: 2.*cluster's \(default: n 3.* --weaken")
+                         r"(?s)backup's \(default: n \{east: 2.*cluster's \(default: n 3"
+                         ".* --weaken")
         self.restore(new, "--weaken-keyspaces")
         self.assertIn("prefix=cas: n=3 ", self.tool(new, "status"))
+
+    def test_a_restore_into_other_data_centres_works_with_each_option_that_it_recommends(self):
+        old = self.start(4, LOCAL + "  - {name: locks, prefix: 'w:', n: {west: 2}, "
+                                    "linearizable: true, home: west}\n")
+        self.fill(old, b"k", b"w:")
+        self.create(old)
+        old.kill()
+        new = self.cluster(3, QUICK, "datacentre: north, ")
+        advice = [re.findall(r"use (--.*)", self.restore(new, *flags, code=1))
+                  for flags in ((), ("--weaken-keyspaces",), ("--keep-keyspaces",))]
+        self.assertEqual(advice, [["--other-datacentres"]] * 3)
+        self.assertRegex(self.restore(new, "--keep-keyspaces", "--other-datacentres"),
+                         "default gets keys of the backup's keyspace locks, .*linearizable")
+        for flags in ((), ("--weaken-keyspaces",)):
+            new.kill()
+            new = self.cluster(3, QUICK, "datacentre: north, ")
+            self.restore(new, "--other-datacentres", *flags)
+            self.assertEqual(new.contents(), self.expected)
+            self.assertRegex(self.tool(new, "status"), r"prefix=w: n=3 [^:]*linearizable=true")
+
+    def test_the_plan_warns_of_stale_reads_only_if_a_read_can_miss_a_write(self):
+        cluster = self.start(6, "keyspaces: [{name: default, n: {west: 3}}]\n")
+        for r, w, warns in (("local", "each", False), ("each", "local", False),
+                            ("local", "local", True)):
+            self.tool(cluster, "keyspace", "n=east:3,west:3", f"r={r}", f"w={w}", "sloppy=false")
+            self.assertEqual("a read may miss" in self.tool(cluster, "plan"), warns, (r, w))
+            self.tool(cluster, "cancel")
+
+    def test_a_region_with_most_nodes_is_removed_by_the_steps_of_the_refusal(self):
+        cluster = self.start(3, SHARED)
+        self.fill(cluster, b"k")
+        cluster.address = f"127.0.0.1:{cluster.ports['n2'][0]}"
+        self.tool(cluster, "keyspace", "n=west:1")
+        self.tool(cluster, "remove", "n1")
+        self.assertIn("and then remove the rest", self.tool(cluster, "remove", "n3", code=1))
+        self.tool(cluster, "commit", "--wait")
+        self.tool(cluster, "remove", "n3", "--now", "--wait")
+        self.assertEqual(ask(cluster.ports["n2"][0], "DBSIZE", "HELD"), 200)
+
+    def test_nodes_tell_cluster_and_sentinel_clients_only_of_their_own_data_centre(self):
+        cluster = self.start(4, LOCAL)
+        port, west = cluster.ports["n2"][0], {cluster.ports[name][0] for name in ("n2", "n4")}
+        self.assertEqual({node[1] for row in ask(port, "CLUSTER", "SLOTS") for node in row[2:]},
+                         west)
+        self.assertEqual({node[3] for row in ask(port, "CLUSTER", "SHARDS") for node in row[3]},
+                         west)
+        self.assertEqual({int(row[row.index(b"port") + 1])
+                          for row in ask(port, "SENTINEL", "SENTINELS", "any")}, west - {port})
+
+    def test_status_says_where_a_keyspace_is_served_during_a_split(self):
+        cluster = self.start(4, REGIONAL, DividedCentres)
+        cluster.side = set(EAST)
+        command = [DUNLIN, "cluster", "status", "--address", cluster.address]
+        wait_until(lambda: subprocess.run(command, capture_output=True, check=False)
+                   .stdout.count(b"cut off") == 2, "a split")
+        # The margins count one side as failed, so its keyspace is the one that is named.
+        self.assertRegex(self.tool(cluster, "health", code=4),
+                         "Reads of (eastern go on in data centre east|"
+                         "western go on in data centre west)")
+        self.assertNotRegex(self.tool(cluster, "status", code=4), "tern are stopped for")
 
     def test_the_plan_names_each_keyspace_that_moves_and_a_plain_one_stays(self):
         cluster = self.start(4, """keyspaces:
