@@ -1,5 +1,7 @@
 #include "harness/judge/record/key_promises.h"
 
+#include "harness/judge/record/keyspace_promises.h"
+
 void promises_note_settings(struct history *history, const struct scenario_cluster *cluster,
                             struct instant now) {
     for (uint32_t i = 0; i < history->given.count; i++) {
@@ -61,10 +63,9 @@ static bool quorums_meet(const struct history *history, const struct keyspace_co
         r >= keyspace->r && w >= keyspace->w && keyspace->r + keyspace->w > keyspace->n;
     if (r + w > keyspace->n)
         return suffice_in_move || !may_have_moved(history);
-    return named[0] + named[1] == 0 && keyspace->r_place == QUORUM_LOCAL &&
-           (keyspace->w_place == QUORUM_EACH ||
-            (keyspace->w_place == QUORUM_LOCAL &&
-             share_centre(history, keyspace, read->node, write->node)));
+    return named[0] + named[1] == 0 &&
+           keyspace_quorums_meet(keyspace,
+                                 share_centre(history, keyspace, read->node, write->node));
 }
 
 static const char *why_quorums_miss(const struct keyspace_config *keyspace) {
@@ -113,16 +114,13 @@ static bool centre_loses_replicas(const struct history *history, const struct re
     return loses;
 }
 
-/* A local read writes back only within its data centre, which must thus keep a replica. With
- * w: local, the write is demanded of no read elsewhere. */
+/* A local read writes back only within its data centre, which must thus keep a replica. */
 bool promises_lasting_read(const struct history *history, const struct read_record *read,
                            uint32_t id) {
     for (uint32_t i = 0; i < history->given.count; i++) {
         const struct keyspace_config *keyspace = keyspace_of(history, i, read->key);
         bool is_local = keyspace->r_place == QUORUM_LOCAL;
-        if (!keyspace->strict || keyspace->sloppy ||
-            (is_local &&
-             (keyspace->w_place != QUORUM_LOCAL || centre_loses_replicas(history, read))))
+        if (!keyspace_keeps_reads(keyspace) || (is_local && centre_loses_replicas(history, read)))
             return false;
     }
     return !promises_less(history, read) && promises_fresh_read(history, read, id);
@@ -182,12 +180,6 @@ bool promises_one_owner(const struct history *history, uint32_t key) {
     return has_one;
 }
 
-/* What a local read has shown, another data centre may not have. */
-static bool promises_order(const struct keyspace_config *keyspace) {
-    return keyspace->strict && !keyspace->sloppy && keyspace->r_place != QUORUM_LOCAL &&
-           keyspace->r + keyspace->w > keyspace->n && 2 * keyspace->w > keyspace->n;
-}
-
 static bool is_given_by_map(const struct scenario *scenario,
                             const struct scenario_cluster *cluster) {
     bool is = false;
@@ -206,8 +198,9 @@ uint64_t promises_order_until(const struct history *history, uint32_t key) {
         least.r = keyspace->r < least.r ? keyspace->r : least.r;
         least.w = keyspace->w < least.w ? keyspace->w : least.w;
         least.n = keyspace->n > least.n ? keyspace->n : least.n;
-        if (!promises_order(keyspace) ||
-            (!promises_order(&least) && !is_given_by_map(history->scenario, given->cluster)))
+        if (!keyspace_promises_order(keyspace) ||
+            (!keyspace_promises_order(&least) &&
+             !is_given_by_map(history->scenario, given->cluster)))
             return given->at;
     }
     return UINT64_MAX;
