@@ -13,9 +13,9 @@ set(TEXTS explain/page.html=PAGE_TEMPLATE ../scenarios/tradeoff.yaml=TRADEOFF_SC
     ${reports}/compare.gnuplot=PLOT_COMPARE
     ${reports}/compare/compare.html=COMPARE_PAGE ${reports}/compare/variants.gnuplot=PLOT_VARIANTS
     ${reports}/compare/curves.gnuplot=PLOT_CURVES
-    ${tradeoff}/tradeoff.html=TRADEOFF_PAGE ${tradeoff}/availability.gnuplot=PLOT_AVAILABILITY
-    ${tradeoff}/latency.gnuplot=PLOT_LATENCY
-    ${tradeoff}/choice.gnuplot=PLOT_CHOICE ${tradeoff}/partition.gnuplot=PLOT_PARTITION)
+    ${tradeoff}/tradeoff.html=TRADEOFF_PAGE ${tradeoff}/*.js=TRADEOFF_SCRIPT
+    ${tradeoff}/availability.gnuplot=PLOT_AVAILABILITY ${tradeoff}/latency.gnuplot=PLOT_LATENCY
+    ${tradeoff}/choice.gnuplot=PLOT_CHOICE)
 list(APPEND TEXTS ${reports}/play/*.js=PLAY_SCRIPT ${reports}/play/play.html=PLAY_PAGE
      ${reports}/play/play.css=PLAY_STYLE ../scenarios/play/*.yaml=PLAY_SCENARIOS)
 list(APPEND TEXTS ${reports}/views/*.js=VIEWS_SCRIPT ${reports}/views/views.css=VIEWS_STYLE

@@ -28,6 +28,10 @@ static inline struct interval interval_if(bool is_known, struct interval interva
     return is_known ? interval : (struct interval){NAN, NAN, NAN, interval.requests};
 }
 
+static inline struct interval interval_exactly(double value) {
+    return (struct interval){.value = value, .low = value, .high = value};
+}
+
 static inline bool interval_is_known(struct interval interval) {
     return !isnan(interval.value);
 }

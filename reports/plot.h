@@ -15,7 +15,7 @@
 
 /* By way of harness/CMakeLists.txt. */
 extern const char PLOT_CHOICE[], PLOT_FRESHNESS[], PLOT_LATENCY[], PLOT_AVAILABILITY[],
-    PLOT_PARTITION[], PLOT_LIKELIHOOD[], PLOT_COVERAGE[], PLOT_COMPARE[];
+    PLOT_LIKELIHOOD[], PLOT_COVERAGE[], PLOT_COMPARE[];
 
 /* False, with a sentence on standard error, when it fails. It then leaves no picture.
  * The first value is TITLE, which may be any text. The others are script. */

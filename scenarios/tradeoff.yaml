@@ -12,4 +12,13 @@ clients:
   - {name: app, count: 4, nodes: "third:1 third:2", rate: 50, start: 1s, keys: 3000, mix: {read: 1, set: 1}}
 faults:
   - {at: 11s, for: 16s, kind: partition, groups: ["third:1 third:2 app", "third:3"]}
-tradeoff: {n: [3, 5], r: [1, 2, 3], w: [1, 2, 3], faults_mean: a third of the nodes is cut off}
+tradeoff:
+  n: [3, 5]
+  r: [1, 2, 3]
+  w: [1, 2, 3]
+  faults_mean: a third of the nodes is cut off from all clients
+  guarantees: [survives_disk_loss, survives_power_loss]
+  objectives:
+    - {during: node_down, at_least: 99%}
+    - {fresh_after: 10ms, at_least: 99%}
+  minimise: latency

@@ -228,6 +228,7 @@ add_python_test(harness/key_figures_test harness/sweep/key_figures_test.py ${sim
 add_python_test(harness/defaults_test harness/scenario/defaults_test.py ${sim})
 add_python_test(harness/workloads_test harness/clients/workloads_test.py ${sim})
 add_python_test(reports/answers_test reports/answers_test.py ${sim})
+add_python_test(reports/tradeoff_need_test reports/tradeoff/tradeoff_need_test.py ${sim})
 
 # A team's own scenarios: how they begin, what their errors advise, and what a failure leaves.
 add_python_test(harness/sim_init_test harness/commands/sim_init_test.py ${sim})

@@ -35,7 +35,7 @@ label_tests(push ${timed_each_push})
 label_tests(push
     "checks/(drawn|open|scenarios)" docs/examples install/check_programs purity/check_includes
     "cluster/(membership|pulse)_test" data/difference_test reports/visibility_test
-    "reports/(answers|closed_forms|compare)_test" harness/defaults_test
+    "reports/(answers|closed_forms|compare|tradeoff_need)_test" harness/defaults_test
     reports/queueing_laws_test reports/tradeoff_test harness/measured_test harness/postmortems
     "harness/check_(metrics|verdicts)" harness/failure_rules_test
     "harness/(console|every_demand|explore_command|faults_happen|large_cluster)_test"

@@ -62,7 +62,8 @@ static size_t indent_of(struct bytes line) {
 
 static bool is_command(struct bytes line) {
     return bytes_start_with(line, bytes_of_text("      replay  ")) ||
-           bytes_start_with(line, bytes_of_text("      again  "));
+           bytes_start_with(line, bytes_of_text("      again  ")) ||
+           bytes_start_with(line, bytes_of_text("  dunlin cluster "));
 }
 
 static size_t end_of_word(struct bytes line, size_t at, bool has_quotes) {

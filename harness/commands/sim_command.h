@@ -28,7 +28,7 @@
     X(likelihood, "tell when a failure became likely")                                             \
     X(verify, "check that a run is the same twice")                                                \
     HEADING("Measure")                                                                             \
-    X(tradeoff, "measure latency, staleness and availability for every N, R and W")                \
+    X(tradeoff, "find the N, R and W that meet your need, and what others cost")                   \
     X(compare, "run variants of a scenario on the same seeds, and compare their figures")          \
     X(freshness, "measure latency, and how soon a write shows, in a scenario as it is")            \
     HEADING("Write scenarios")                                                                     \

@@ -6,7 +6,9 @@
 #include "harness/scenario/quorum_word.h"
 #include "harness/scenario/scenario_node_file.h"
 #include "harness/scenario/scenario_source.h"
+#include "harness/scenario/scenario_words.h"
 #include "reports/tradeoff/tradeoff_files.h"
+#include "reports/tradeoff/tradeoff_words.h"
 #include "server/text/quoting.h"
 #include "server/yaml/config_reader.h"
 
@@ -17,10 +19,11 @@
 static const char HELP[] =
     "Usage: dunlin-sim tradeoff FILE -o DIR [OPTIONS]\n"
     "\n"
-    "Says what each choice of N, R and W costs and buys. Runs the scenario's workload for every\n"
-    "combination (R, W <= N <= nodes): without its faults for latency and staleness, and with\n"
-    "them, with and without fallbacks (sloppy), for availability. Writes DIR/page.html, and what\n"
-    "is behind it as .csv, .svg, .png and the .gnuplot scripts that draw them.\n"
+    "Finds the N, R and W that meet your need, or else the nearest ones. Runs the scenario's\n"
+    "workload for every combination (R, W <= N <= nodes), in each mode of a keyspace: without\n"
+    "faults, with one node down, in the other faults that fit the cluster, and in its own. State\n"
+    "the need under `tradeoff`: guarantees, objectives, and what to minimise. Writes\n"
+    "DIR/page.html and DIR/tradeoff.json, and plots as .csv, .svg, .png and .gnuplot.\n"
     "docs/simulation/tradeoff.md explains it.\n"
     "\n"
     "FILE is a scenario, or a node's configuration file. That one gets the workload of\n"
@@ -28,7 +31,8 @@ static const char HELP[] =
     "\n" OPTIONS_HERE "\n"
     "Examples:\n"
     "  dunlin-sim tradeoff scenarios/tradeoff.yaml -o out/tradeoff\n"
-    "  dunlin-sim tradeoff /etc/dunlin/n1.yaml -o out/ours\n";
+    "  dunlin-sim tradeoff /etc/dunlin/n1.yaml -o out/ours\n"
+    "  dunlin-sim tradeoff scenarios/tradeoff.yaml -o out/new --set tradeoff.minimise=staleness\n";
 
 /* scenarios/tradeoff.yaml, by way of harness/CMakeLists.txt. */
 extern const char TRADEOFF_SCENARIO[];
@@ -45,7 +49,9 @@ struct tradeoff_options {
     const char *out, *measured, *config;
     struct seed_range seeds;
     struct list n, r, w;
+    struct scenario_overrides overrides;
     uint64_t jobs;
+    bool json;
     struct console_options console;
 };
 
@@ -105,7 +111,7 @@ static void choose(struct list *list, uint32_t count, const uint8_t *numbers, ui
 static uint32_t combine(const struct scenario *scenario, struct tradeoff_options *options,
                         struct tradeoff_setting *settings) {
     const struct scenario_tradeoff *asked = &scenario->tradeoff;
-    const uint8_t own_n = scenario->cluster.keyspaces[0].n;
+    const uint8_t own_n = tradeoff_subject(scenario)->n;
     bool is_narrowed = options->n.count + options->r.count + options->w.count > 0;
     uint32_t count = 0;
     choose(&options->n, asked->n_count > 0 ? asked->n_count : 1,
@@ -117,7 +123,7 @@ static uint32_t combine(const struct scenario *scenario, struct tradeoff_options
         uint8_t n = options->n.numbers[i / (options->r.count * options->w.count)];
         uint8_t r = options->r.numbers[i / options->w.count % options->r.count];
         uint8_t w = options->w.numbers[i % options->w.count];
-        if (tradeoff_setting_make(&scenario->cluster, n, r, w, &setting) && setting.r <= n &&
+        if (tradeoff_setting_make(scenario, n, r, w, &setting) && setting.r <= n &&
             setting.w <= n && n <= scenario->cluster.machine_count)
             settings[count++] = setting;
     }
@@ -146,24 +152,37 @@ static void measure(struct tradeoff *tradeoff, const struct tradeoff_options *op
     if (machine_interrupt() == 0)
         tradeoff->runs_planned = tradeoff->runs_done;
     else
-        printf("Interrupted after %" PRIu64 " of %" PRIu64 " simulations.\n", tradeoff->runs_done,
+        fprintf(options->json ? stderr : stdout,
+                "Interrupted after %" PRIu64 " of %" PRIu64 " simulations.\n", tradeoff->runs_done,
                tradeoff->runs_planned);
 }
 
-static void print_sentences(const struct tradeoff *tradeoff) {
-    struct buffer text = {0};
-    tradeoff_append_assumed(tradeoff->scenario, &text);
-    text_append(&text, "\n\n");
+static void append_report(const struct tradeoff *tradeoff, struct buffer *to) {
+    tradeoff_append_answer(tradeoff, to);
+    tradeoff_append_keyspaces_in_use(tradeoff, to);
     if (console_is_pretty())
-        tradeoff_append_text_table(tradeoff, &text);
-    for (uint32_t i = 0; console_wants_details() && i < tradeoff->count; i++) {
+        tradeoff_append_text_table(tradeoff, to);
+    text_append(to, console_wants_details() ? "\n" : "");
+    for (uint32_t i = 0; console_wants_details() && i < tradeoff->setting_count; i++) {
         const struct tradeoff_row *row = &tradeoff->rows[i];
-        tradeoff_append_name(tradeoff, row, &text);
-        append_format(&text, "%s: ", row->is_default ? " (default)" : "");
-        tradeoff_append_sentence(tradeoff, row, &text);
-        append_format(&text, " %s\n", tradeoff_guarantee(row));
+        tradeoff_append_name(tradeoff, row, to);
+        append_format(to, "%s: ", row->is_default ? " (default)" : "");
+        tradeoff_append_measured(tradeoff, row, to);
+        text_append(to, " ");
+        tradeoff_append_guarantees(tradeoff, row, to);
+        text_append(to, "\n");
     }
-    tradeoff_append_advice(tradeoff, ADVICE_LINES, &text);
+    text_append(to, "\n");
+    tradeoff_append_assumed(tradeoff->scenario, to);
+    text_append(to, "\n");
+}
+
+static void print_report(const struct tradeoff *tradeoff, bool as_json) {
+    struct buffer text = {0};
+    if (as_json)
+        tradeoff_append_json(tradeoff, false, &text);
+    else
+        append_report(tradeoff, &text);
     fwrite(text.data, 1, text.size, stdout);
     buffer_deinit(&text);
 }
@@ -181,6 +200,20 @@ static bool append_file(const char *path, struct buffer *to, struct buffer *prob
     return good;
 }
 
+/* A node's file takes only the workload of the shipped scenario: its faults and its need are made
+ * for another cluster. */
+static struct scenario_overrides overrides_for(bool is_node_file,
+                                               const struct scenario_overrides *given) {
+    static const char *const ONLY_WORKLOAD[] = {"faults=~", "clients.app.nodes=~",
+                                                "tradeoff={n: [3, 5], r: [1, 2, 3], w: [1, 2, 3]}"};
+    struct scenario_overrides all = {0};
+    for (size_t i = 0; is_node_file && i < sizeof ONLY_WORKLOAD / sizeof ONLY_WORKLOAD[0]; i++)
+        *LIST_ADD(&all) = ONLY_WORKLOAD[i];
+    for (uint32_t i = 0; i < given->count; i++)
+        *LIST_ADD(&all) = given->items[i];
+    return all;
+}
+
 /* What was measured is one more key of the file. */
 static struct scenario *load(const char *path, const struct tradeoff_options *options,
                              struct buffer *problem) {
@@ -196,8 +229,9 @@ static struct scenario *load(const char *path, const struct tradeoff_options *op
         buffer_clear(&text);
         text_append(&text, TRADEOFF_SCENARIO);
     }
+    struct scenario_overrides overrides = overrides_for(is_node_file, &options->overrides);
     if (good && (options->measured == NULL || append_file(options->measured, &text, problem)))
-        source = scenario_source_on(buffer_bytes(&text), path, config, problem);
+        source = scenario_source_on(buffer_bytes(&text), path, config, &overrides, problem);
     if (source != NULL)
         scenario = scenario_source_draw(source, options->seeds.first, problem);
     if (is_node_file && scenario != NULL && scenario->cluster.node_count == 1) {
@@ -208,7 +242,10 @@ static struct scenario *load(const char *path, const struct tradeoff_options *op
         scenario_destroy(scenario);
         scenario = NULL;
     }
+    if (is_node_file && scenario != NULL)
+        topology_place_clients(scenario);
     scenario_source_close(source);
+    LIST_DEINIT(&overrides);
     buffer_deinit(&text);
     return scenario;
 }
@@ -229,29 +266,63 @@ static bool has_place(const struct tradeoff_setting *settings, uint32_t count) {
     return false;
 }
 
+/* The first objective whose fault this cluster cannot have; or null. */
+static const struct tradeoff_objective *find_unfit_objective(const struct tradeoff *tradeoff) {
+    const struct scenario_tradeoff *asked = &tradeoff->scenario->tradeoff;
+    for (uint32_t i = 0; i < asked->objective_count; i++) {
+        enum during during = asked->objectives[i].during;
+        if (during != DURING_NO_FAULT && !tradeoff->faults[during].exists)
+            return &asked->objectives[i];
+    }
+    return NULL;
+}
+
+static int answer(struct tradeoff *tradeoff, const struct tradeoff_options *options) {
+    static const char *const LACKS[DURING_COUNT] = {
+        [DURING_RACK_DOWN] = "a data centre with two racks",
+        [DURING_DATACENTRE_DOWN] = "replicas in two data centres",
+        [DURING_PARTITION] = "two nodes with replicas"};
+    const struct tradeoff_objective *unfit = find_unfit_objective(tradeoff);
+    if (unfit != NULL)
+        return options_refuse("tradeoff.objectives[%td]: during: %s needs %s",
+                              unfit - tradeoff->scenario->tradeoff.objectives,
+                              DURING_WORDS[unfit->during], LACKS[unfit->during]);
+    if (!output_directory_make(options->out))
+        return EXIT_USAGE;
+    tradeoff->jobs = options->jobs;
+    measure(tradeoff, options);
+    if (tradeoff->runs_done == 0) /* an earlier page is worth more than an empty one */
+        return EXIT_CUT_SHORT;
+    print_report(tradeoff, options->json);
+    if (!tradeoff_write(tradeoff, options->out))
+        return EXIT_PROGRAM_FAILED;
+    if (!options->json)
+        printf("\nThe page: %s/page.html\n", options->out);
+    return EXIT_PASSED;
+}
+
+static bool has_load(const struct scenario *scenario) {
+    for (uint32_t i = 0; i < scenario->group_count; i++) {
+        if (client_group_is_load(&scenario->groups[i]))
+            return true;
+    }
+    return false;
+}
+
 static int report(const struct scenario *scenario, struct tradeoff_options *options) {
-    struct tradeoff_setting settings[TRADEOFF_ROWS_MAX];
+    struct tradeoff_setting settings[TRADEOFF_SETTINGS_MAX];
     uint32_t count = combine(scenario, options, settings);
     if ((has_word(&options->r) || has_word(&options->w)) && !has_place(settings, count))
         return options_refuse("local and each need a keyspace with an n for each data centre, as "
                               "{east: 3, west: 3}, and N must be their sum");
     if (count == 0)
         return options_refuse("no combination has R and W within N, and N within the cluster");
-    if (!output_directory_make(options->out))
-        return EXIT_USAGE;
+    if (!has_load(scenario))
+        return options_refuse("the scenario has no workload to measure: give clients a mix");
     struct tradeoff *tradeoff = tradeoff_create(scenario, settings, count);
-    tradeoff->jobs = options->jobs;
-    measure(tradeoff, options);
-    if (tradeoff->runs_done == 0) { /* an earlier page is worth more than an empty one */
-        tradeoff_destroy(tradeoff);
-        return EXIT_CUT_SHORT;
-    }
-    print_sentences(tradeoff);
-    bool is_written = tradeoff_write(tradeoff, options->out);
-    if (is_written)
-        printf("\nThe page: %s/page.html\n", options->out);
+    int code = answer(tradeoff, options);
     tradeoff_destroy(tradeoff);
-    return is_written ? EXIT_PASSED : EXIT_PROGRAM_FAILED;
+    return code;
 }
 
 int sim_command_tradeoff(int count, char **arguments) {
@@ -269,6 +340,8 @@ int sim_command_tradeoff(int count, char **arguments) {
         option_text("--measured FILE", &options.measured,
                     "simulates the network and the disks of a real cluster, as dunlin cluster "
                     "probe has measured them"),
+        command_set_option(&options.overrides),
+        option_flag("--json", &options.json, "print tradeoff.json, which begins with the answer"),
         SEED_OPTIONS(&options.seeds, "exactly these seeds (default: from 1 on, until the figures "
                                      "are certain). The first draws what the file leaves open"),
         command_jobs_option(&options.jobs),
@@ -276,7 +349,8 @@ int sim_command_tradeoff(int count, char **arguments) {
         OPTIONS_END,
     };
     struct operands files = options_read("dunlin-sim tradeoff", HELP, rows, count, arguments);
-    console_begin(&options.console);
+    if (!options.json)
+        console_begin(&options.console);
     if (files.count != 1)
         return options_refuse("which one scenario file?");
     if (options.out == NULL)
@@ -290,5 +364,6 @@ int sim_command_tradeoff(int count, char **arguments) {
     int code = scenario == NULL ? EXIT_USAGE : report(scenario, &options);
     buffer_deinit(&problem);
     scenario_destroy(scenario);
+    LIST_DEINIT(&options.overrides);
     return command_end(code, machine_interrupt());
 }

@@ -15,6 +15,7 @@
 #include "engine/node/node.h"
 #include "harness/tables/actions.h"
 #include "harness/tables/faults.h"
+#include "harness/tables/needs.h"
 #include "harness/tables/oracles.h"
 #include "server/yaml/config_problem.h"
 #include "sim/world.h"
@@ -371,10 +372,23 @@ static inline bool expectations_skip(const struct scenario_expectations *expect,
     return expect->modes[oracle] == ORACLE_OFF && expect->limit_count == 0;
 }
 
+struct tradeoff_objective {
+    struct objective objective;
+    enum during during;
+    /* It is about answered reads that begin so long after a write: they must show it. */
+    bool is_of_freshness;
+    struct duration fresh_after;
+};
+
 struct scenario_tradeoff {
     uint32_t n_count, r_count, w_count;
     const char *faults_mean; /* "a third of the nodes is cut off"; null: not told */
     uint8_t n[SCENARIO_TRADEOFF_MAX], r[SCENARIO_TRADEOFF_MAX], w[SCENARIO_TRADEOFF_MAX];
+    bool states_need, lists_guarantees;
+    uint32_t guarantees; /* GUARANTEE_BIT() */
+    uint32_t objective_count;
+    struct tradeoff_objective objectives[SCENARIO_OBJECTIVES_MAX];
+    enum cost minimise;
 };
 
 /* How clients say what they do: harness/clients/simulated_client_commands.c. */

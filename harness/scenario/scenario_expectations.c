@@ -170,6 +170,58 @@ static uint32_t load_length(struct loader *loader, const char *key, uint32_t cou
     return 0;
 }
 
+static void load_need_objective(struct loader *loader, const struct need_file *file,
+                                struct tradeoff_objective *to) {
+    enum { FRESH_SECONDS_MAX = 60 };
+    load_objective(loader,
+                   &(struct objective_file){.clients = file->clients,
+                                            .requests = file->requests,
+                                            .within = file->within,
+                                            .at_least = file->at_least,
+                                            .per = file->per},
+                   &to->objective);
+    enum request_type requests = to->objective.requests;
+    to->during =
+        (enum during)loader_choice(loader, "during", file->during, DURING_WORDS, DURING_NO_FAULT);
+    to->is_of_freshness = file->fresh_after != NULL;
+    loader_duration(loader, "fresh_after", file->fresh_after, &to->fresh_after);
+    if (to->fresh_after.nanoseconds > duration_of_seconds(FRESH_SECONDS_MAX).nanoseconds)
+        loader_refuse(loader, "fresh_after", "is longer than %ds", FRESH_SECONDS_MAX);
+    if (to->is_of_freshness && file->within != NULL)
+        loader_refuse(loader, "within", "does not go with fresh_after: write two objectives");
+    if (to->is_of_freshness && requests != REQUEST_READ && requests != REQUEST_TYPES)
+        loader_refuse(loader, "requests", "fresh_after is about reads: leave this out");
+    if (to->during != DURING_NO_FAULT && requests == REQUEST_WALK)
+        loader_refuse(loader, "requests", "only reads and writes are measured during a fault");
+    if (to->during == DURING_OWN_FAULTS && loader->scenario->fault_count == 0)
+        loader_refuse(loader, "during", "the scenario has no faults: add some, or write node_down");
+}
+
+static void load_need(struct loader *loader, const struct tradeoff_file *file) {
+    struct scenario_tradeoff *to = &loader->scenario->tradeoff;
+    to->lists_guarantees = file->guarantees_count > 0;
+    to->states_need = to->lists_guarantees || file->objectives_count > 0;
+    to->minimise =
+        (enum cost)loader_choice(loader, "minimise", file->minimise, COST_WORDS, COST_LATENCY);
+    for (uint32_t i = 0; i < file->guarantees_count; i++) {
+        unsigned word = loader_choice(loader, "guarantees", file->guarantees[i], GUARANTEE_WORDS,
+                                      GUARANTEE_COUNT);
+        if (word < GUARANTEE_COUNT)
+            to->guarantees |= 1U << word;
+        else if (file->guarantees_count > 1)
+            loader_refuse(loader, "guarantees", "none does not go with others");
+    }
+    if (file->objectives_count > SCENARIO_OBJECTIVES_MAX) {
+        loader_refuse(loader, "objectives", "has more than %d entries", SCENARIO_OBJECTIVES_MAX);
+        return;
+    }
+    to->objective_count = file->objectives_count;
+    for (uint32_t i = 0; i < file->objectives_count; i++) {
+        loader_enter(loader, "tradeoff.objectives[%u]", i);
+        load_need_objective(loader, &file->objectives[i], &to->objectives[i]);
+    }
+}
+
 static void load_tradeoff(struct loader *loader, const struct tradeoff_file *file) {
     struct scenario_tradeoff *to = &loader->scenario->tradeoff;
     if (file == NULL)
@@ -185,6 +237,7 @@ static void load_tradeoff(struct loader *loader, const struct tradeoff_file *fil
         to->r[i] = load_quorum(loader, "r", file->r[i]);
     for (uint32_t i = 0; i < to->w_count; i++)
         to->w[i] = load_quorum(loader, "w", file->w[i]);
+    load_need(loader, file);
 }
 
 void scenario_load_expectations(struct loader *loader, const struct scenario_file *file) {

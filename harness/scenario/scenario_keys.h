@@ -312,11 +312,19 @@ enum text_form {
     X(S, TEXT, directory, ANY_TEXT)                                                                \
     X(S, TABLE, struct oracle_texts oracles, ORACLES, ORACLE_FIELD, AN_ORACLE_MODE)
 
+#define NEED_FILE_KEYS(X, S)                                                                       \
+    OBJECTIVE_FILE_KEYS(X, S)                                                                      \
+    X(S, WORD, during, DURING_WORDS)                                                               \
+    X(S, TEXT, fresh_after, A_DURATION)
+
 #define TRADEOFF_FILE_KEYS(X, S)                                                                   \
     X(S, NUMBERS, n, LIST_MAX)                                                                     \
     X(S, TEXTS, r, A_QUORUM)                                                                       \
     X(S, TEXTS, w, A_QUORUM)                                                                       \
-    X(S, TEXT, faults_mean, ANY_TEXT)
+    X(S, TEXT, faults_mean, ANY_TEXT)                                                              \
+    X(S, WORDS, guarantees, GUARANTEE_WORDS)                                                       \
+    X(S, LIST, objectives, need_file, LIST_MAX)                                                    \
+    X(S, WORD, minimise, COST_WORDS)
 
 #define SCENARIO_FILE_KEYS(X, S)                                                                   \
     X(S, TEXT, name, A_NAME)                                                                       \
@@ -362,6 +370,7 @@ enum text_form {
     X(limit_file, LIMIT_FILE_KEYS)                                                                 \
     X(objective_file, OBJECTIVE_FILE_KEYS)                                                         \
     X(expect_file, EXPECT_FILE_KEYS)                                                               \
+    X(need_file, NEED_FILE_KEYS)                                                                   \
     X(tradeoff_file, TRADEOFF_FILE_KEYS)                                                           \
     X(scenario_file, SCENARIO_FILE_KEYS)
 

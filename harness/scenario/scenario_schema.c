@@ -106,15 +106,18 @@ static void define_mapping(struct writer *writer, const char *name,
     json_set(writer->definitions, name, only(mapping, properties));
 }
 
-/* Gives the mapping the name that it was defined by first. */
+/* Gives the mapping the name that it was defined by first. If another one has its key, the name
+ * begins with that of the mapping around it. */
 static void name_mapping(struct writer *writer, const cyaml_schema_field_t *fields,
-                         char name[NAME_SIZE]) {
+                         const char *outer, const char *key, char name[NAME_SIZE]) {
     for (uint32_t i = 0; i < writer->mappings.count; i++) {
         if (writer->mappings.items[i].fields == fields) {
             memcpy(name, writer->mappings.items[i].name, NAME_SIZE);
             return;
         }
     }
+    if (json_object_get(writer->definitions, name) != NULL)
+        snprintf(name, NAME_SIZE, "%s.%s", outer, key);
     struct named_mapping *named = LIST_ADD(&writer->mappings);
     named->fields = fields;
     memcpy(named->name, name, NAME_SIZE);
@@ -144,7 +147,7 @@ static void define_value(struct writer *writer, const char *mapping, const char 
     snprintf(name, NAME_SIZE, "%s%s%s", value->type == CYAML_MAPPING ? "" : mapping,
              value->type == CYAML_MAPPING ? "" : ".", key);
     if (value->type == CYAML_MAPPING) {
-        name_mapping(writer, value->mapping.fields, name);
+        name_mapping(writer, value->mapping.fields, mapping, key, name);
         return;
     }
     if (value->type == CYAML_SEQUENCE) {
@@ -246,7 +249,7 @@ static void hide_edition(json_t *definitions) {
 void scenario_schema_append(struct buffer *to) {
     struct writer writer = {.definitions = common_definitions()};
     char name[NAME_SIZE] = "scenario";
-    name_mapping(&writer, scenario_file_fields(), name);
+    name_mapping(&writer, scenario_file_fields(), "", "", name);
     hide_edition(writer.definitions);
     text_append(to,
                 "{\"$schema\": \"http://json-schema.org/draft-07/schema#\",\n"

@@ -128,7 +128,7 @@ bool scenario_source_prove(const struct scenario_source *source, struct buffer *
 
 struct scenario_source *scenario_source_of_bytes(struct bytes text, const char *path,
                                                  struct buffer *problem) {
-    return scenario_source_on(text, path, NULL, problem);
+    return scenario_source_on(text, path, NULL, NULL, problem);
 }
 
 /* The variants of one file mostly have the same doubts, which are told once. */
@@ -156,9 +156,10 @@ static void print_doubts(const struct scenario_source *source, const struct scen
     buffer_deinit(&problem);
 }
 
-static struct scenario_source *create(struct bytes text, const char *path, const char *node_file,
-                                      const struct scenario_overrides *overrides,
-                                      struct buffer *problem) {
+struct scenario_source *scenario_source_on(struct bytes text, const char *path,
+                                           const char *node_file,
+                                           const struct scenario_overrides *overrides,
+                                           struct buffer *problem) {
     struct scenario_source *source = calloc(1, sizeof *source);
     struct config_problem found = {0};
     CHECK(source != NULL);
@@ -190,11 +191,6 @@ static struct scenario_source *create(struct bytes text, const char *path, const
     return NULL;
 }
 
-struct scenario_source *scenario_source_on(struct bytes text, const char *path,
-                                           const char *node_file, struct buffer *problem) {
-    return create(text, path, node_file, NULL, problem);
-}
-
 struct scenario_source *scenario_source_open(const char *path, struct buffer *problem) {
     return scenario_source_open_with(path, NULL, problem);
 }
@@ -206,7 +202,7 @@ struct scenario_source *scenario_source_open_with(const char *path,
     struct config_problem found = {0};
     struct scenario_source *source = NULL;
     if (config_read_text(path, SCENARIO_MEBIBYTES_MAX, &text, &found))
-        source = create(buffer_bytes(&text), path, NULL, overrides, problem);
+        source = scenario_source_on(buffer_bytes(&text), path, NULL, overrides, problem);
     else
         config_problem_append(&found, path, problem);
     buffer_deinit(&text);

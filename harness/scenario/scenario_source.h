@@ -30,7 +30,9 @@ struct scenario_source *scenario_source_of_bytes(struct bytes text, const char *
                                                  struct buffer *problem);
 /* The same on the cluster of a node's configuration file, whose path must outlive the source. */
 struct scenario_source *scenario_source_on(struct bytes text, const char *path,
-                                           const char *node_file, struct buffer *problem);
+                                           const char *node_file,
+                                           const struct scenario_overrides *overrides,
+                                           struct buffer *problem);
 void scenario_source_close(struct scenario_source *source);
 
 const char *scenario_source_path(const struct scenario_source *source);

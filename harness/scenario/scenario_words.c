@@ -2,6 +2,7 @@
 
 #include "harness/tables/actions.h"
 #include "harness/tables/faults.h"
+#include "harness/tables/needs.h"
 
 #include <stddef.h>
 
@@ -34,3 +35,8 @@ const char *const RELEASE_WORDS[] = {"del", "delifeq", NULL};
 const char *const REQUEST_WORDS[] = {"reads", "writes", "scans", "all", NULL};
 const char *const TIME_WORDS[] = {"wall", "virtual", NULL};
 const char *const MOMENT_WORDS[] = {"reply", "request", NULL};
+#define NEED_WORD(enumerator, word, ...) #word,
+const char *const GUARANTEE_WORDS[] = {GUARANTEES(NEED_WORD) "none", NULL};
+const char *const COST_WORDS[] = {COSTS(NEED_WORD) NULL};
+#define DURING_WORD(enumerator, word) #word,
+const char *const DURING_WORDS[] = {DURING_FAULTS(DURING_WORD) NULL};

@@ -23,5 +23,7 @@ extern const char *const SPELLING_WORDS[], *const DISCOVERY_WORDS[];
 extern const char *const TTL_FORM_WORDS[], *const EXPIRE_IF_WORDS[], *const VALUE_WORDS[];
 extern const char *const APPLICATION_WORDS[], *const RELEASE_WORDS[], *const REQUEST_WORDS[];
 extern const char *const TIME_WORDS[], *const MOMENT_WORDS[];
+/* The word `none` follows the guarantees. */
+extern const char *const GUARANTEE_WORDS[], *const DURING_WORDS[], *const COST_WORDS[];
 
 #endif

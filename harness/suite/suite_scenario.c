@@ -30,7 +30,7 @@ static struct scenario *load_given(const struct suite_options *options, struct b
     if (path == NULL || path == config)
         text = bytes_of_text(config != NULL ? "name: test\n" : LIKE_ONE_REDIS);
     struct scenario_source *source =
-        scenario_source_on(text, path != NULL ? path : "test", config, problem);
+        scenario_source_on(text, path != NULL ? path : "test", config, NULL, problem);
     struct scenario *scenario =
         source != NULL ? scenario_source_draw(source, options->seed, problem) : NULL;
     scenario_source_close(source);

@@ -2,7 +2,7 @@
 #include "engine/base/text.h"
 #include "harness/run/caveats.h"
 #include "reports/compare/compare.h"
-#include "reports/tradeoff/tradeoff_files.h"
+#include "reports/tradeoff/tradeoff_words.h"
 #include "server/text/quoting.h"
 
 #include <inttypes.h>

@@ -1,6 +1,7 @@
 /* The latencies that the simulation assumed. Every measured time follows from them. */
 #include "engine/base/text.h"
 #include "reports/tradeoff/tradeoff_files.h"
+#include "reports/tradeoff/tradeoff_words.h"
 #include "server/text/quoting.h"
 
 #include <math.h>

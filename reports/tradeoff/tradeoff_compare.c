@@ -3,9 +3,6 @@
 
 #include <math.h>
 
-/* Differences that nobody would choose by: a part of an amount, and points of a share. */
-static const double ALIKE_PART = 0.05, ALIKE_POINTS = 0.01;
-
 struct contest {
     bool is_worse;
     const char *better_in;
@@ -23,7 +20,7 @@ static void weigh(struct contest *contest, struct interval own, struct interval 
 
 static void weigh_amount(struct contest *contest, struct interval own, struct interval other,
                          const char *respect) {
-    contest->is_worse |= !interval_is_known(own);
+    contest->is_worse |= !interval_is_known(own) && own.requests > 0;
     weigh(contest, own, other, ALIKE_PART * fmin(own.value, other.value), respect);
 }
 
@@ -38,42 +35,37 @@ static void weigh_stale(struct contest *contest, struct interval own, struct int
         weigh(contest, own, other, ALIKE_POINTS, "has fewer stale reads in a fault");
 }
 
-static struct interval exactly(double value) {
-    return (struct interval){.value = value, .low = value, .high = value};
-}
-
 /* More is better, and no measurement outweighs it. */
 static void weigh_promise(struct contest *contest, uint32_t own, uint32_t other,
                           const char *respect) {
-    weigh(contest, exactly(other), exactly(own), 0, respect);
+    weigh(contest, interval_exactly(other), interval_exactly(own), 0, respect);
 }
 
 /* In what `own` is better, if it is worse in nothing; else null. A greater N buys durability with
- * disk space, so settings that differ in N never beat each other. */
-static const char *beats(const struct tradeoff_row *own, const struct tradeoff_row *other) {
+ * disk space, and a mode changes what commands do, so rows that differ in these never beat each
+ * other. */
+static const char *beats(const struct tradeoff_row *own, const struct tradeoff_row *other,
+                         int lead) {
     const struct tradeoff_setting *one = &own->setting, *two = &other->setting;
-    struct contest contest = {.is_worse = one->n != two->n};
-    weigh_promise(&contest, tradeoff_setting_overlaps(one), tradeoff_setting_overlaps(two),
-                  "can guarantee fresh reads");
-    weigh_promise(&contest, tradeoff_setting_can_be_linearizable(one),
-                  tradeoff_setting_can_be_linearizable(two), "can be linearizable");
+    if (one->n != two->n || own->mode != other->mode || (other->guarantees & ~own->guarantees) != 0)
+        return NULL;
+    struct contest contest = {.better_in =
+                                  own->guarantees != other->guarantees ? "guarantees more" : NULL};
     weigh_promise(&contest, one->w, two->w, "has more copies of an acknowledged write");
     weigh_promise(&contest, tradeoff_setting_synced(one), tradeoff_setting_synced(two),
                   "syncs more copies of a write");
     weigh_promise(&contest, one->pr, two->pr, "reads from more replicas that are no fallbacks");
     weigh_promise(&contest, one->pw, two->pw, "writes to more replicas that are no fallbacks");
-    weigh_amount(&contest, own->reads[own->lead], other->reads[own->lead], "has faster reads");
-    weigh_amount(&contest, own->writes[own->lead], other->writes[own->lead], "has faster writes");
+    weigh_amount(&contest, own->reads[lead], other->reads[lead], "has faster reads");
+    weigh_amount(&contest, own->writes[lead], other->writes[lead], "has faster writes");
     weigh_amount(&contest, own->fresh_after, other->fresh_after, "shows a write sooner");
-    weigh_amount(&contest, exactly(traffic_per_request(own->traffic)),
-                 exactly(traffic_per_request(other->traffic)), "needs less traffic");
-    for (int i = 0; i < QUORUMS; i++) {
+    weigh_amount(&contest, interval_exactly(traffic_per_request(own->traffic)),
+                 interval_exactly(traffic_per_request(other->traffic)), "needs less traffic");
+    for (enum during during = DURING_NODE_DOWN; during < DURING_COUNT; during++) {
         for (int kind = 0; kind < REQUEST_KINDS; kind++)
-            weigh_answers(&contest, own->in_faults[i].by_kind[kind],
-                          other->in_faults[i].by_kind[kind]);
-        weigh_answers(&contest, own->in_split[i].answered, other->in_split[i].answered);
-        weigh_stale(&contest, own->in_faults[i].stale, other->in_faults[i].stale);
-        weigh_stale(&contest, own->in_split[i].stale, other->in_split[i].stale);
+            weigh_answers(&contest, own->during[during].by_kind[kind],
+                          other->during[during].by_kind[kind]);
+        weigh_stale(&contest, own->during[during].stale, other->during[during].stale);
     }
     return contest.is_worse ? NULL : contest.better_in;
 }
@@ -83,7 +75,7 @@ void tradeoff_compare(struct tradeoff *tradeoff) {
         struct tradeoff_row *row = &tradeoff->rows[i];
         row->beaten_by = NULL;
         for (uint32_t j = 0; j < tradeoff->count && row->beaten_by == NULL; j++) {
-            row->beaten_in = beats(&tradeoff->rows[j], row);
+            row->beaten_in = beats(&tradeoff->rows[j], row, tradeoff->lead);
             row->beaten_by = row->beaten_in != NULL ? &tradeoff->rows[j] : NULL;
         }
     }

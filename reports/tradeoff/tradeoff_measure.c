@@ -3,6 +3,7 @@
 #include "harness/base/exit_code.h"
 #include "harness/base/machine.h"
 #include "harness/base/progress.h"
+#include "harness/judge/record/objectives.h"
 #include "harness/run/run.h"
 #include "harness/runner/runner.h"
 #include "harness/scenario/scenario_memory.h"
@@ -14,19 +15,13 @@
 
 #include <stdlib.h>
 
-/* What a run is for. The first two have no faults, and keep the file's own `sloppy`; with STRICT
- * they have a strict keyspace. */
-enum trial { TRIAL_CLIENTS, TRIAL_STALENESS, TRIAL_FAULTS, TRIAL_SPLIT };
-
-/* One run of one setting. */
+/* One run of one row. */
 struct piece {
     struct tradeoff_row *row;
     uint64_t seed;
-    enum trial trial;
-    enum quorum quorum;
+    uint32_t trial;
     struct scenario *scenario;
     struct buffer prefixes;
-    struct split split;
     struct world *world; /* of the run under way */
     uint32_t place;      /* in the plan, before it was sorted */
     uint32_t seeds;      /* of its setting */
@@ -37,8 +32,8 @@ struct piece {
 struct measured {
     uint64_t bytes_sent;
     uint32_t operation_count;
-    struct split_answers split;
     struct run_answers answers;
+    struct clause_sample samples[CLAUSES_MAX]; /* only those of its trial count */
 };
 
 /* --- one run ---------------------------------------------------------------------------------- */
@@ -54,14 +49,8 @@ static void fit_probes(struct scenario *scenario, uint32_t probes) {
     enum { SECONDS_MAX = 10 };
     uint64_t needed = (uint64_t)(1e9 * fmin(SECONDS_MAX, 1 + probes / probes_rate(scenario)));
     struct value_range load = scenario_load_time(scenario);
-    scenario->duration.nanoseconds = max_u64(load.low + needed, load.high);
-}
-
-static void make_linearizable(struct keyspace_config *keyspace) {
-    struct setting_problem problem = {0};
-    bool is_valid =
-        keyspace_config_read(keyspace, &(struct keyspace_texts){.linearizable = "true"}, &problem);
-    CHECK(is_valid);
+    uint64_t oldest = tradeoff_oldest_read(scenario, DURING_NO_FAULT);
+    scenario->duration.nanoseconds = max_u64(load.low + needed + oldest, load.high);
 }
 
 /* A linearizable key takes no context. */
@@ -71,53 +60,71 @@ static void write_plainly(struct client_group *group) {
     group->mix[ACTION_PUT] = group->mix[ACTION_MERGE] = group->mix[ACTION_DELETE] = 0;
 }
 
+/* The clients count the objectives of a trial without probes, in the order of its clauses. */
+static void set_expectations(const struct tradeoff *tradeoff, uint32_t trial,
+                             struct scenario *copy) {
+    struct scenario_expectations *expect = &copy->expect;
+    if (trial == TRIAL_AS_WRITTEN) {
+        probes_relax_oracles(copy, expect->limit_count > 0 ? ORACLE_MEASURED : ORACLE_OFF);
+        return;
+    }
+    probes_relax_oracles(copy, ORACLE_OFF);
+    expect->objective_count = expect->limit_count = 0;
+    for (uint32_t i = 0; i < tradeoff->need.count && trial == DURING_NO_FAULT; i++) {
+        if (tradeoff->need.items[i].trial == trial)
+            expect->objectives[expect->objective_count++] =
+                copy->tradeoff.objectives[tradeoff->need.items[i].index].objective;
+    }
+}
+
 /* The scenario with this setting for every key, and its keys renamed for the seed. */
-static struct scenario *copy_for(const struct scenario *scenario, struct piece *piece) {
+static struct scenario *copy_for(struct tradeoff *tradeoff, struct piece *piece) {
+    const struct tradeoff_row *row = piece->row;
     struct buffer *prefixes = &piece->prefixes;
     struct scenario *copy = malloc(sizeof *copy);
     size_t at[SCENARIO_GROUPS_MAX];
     CHECK(copy != NULL);
-    *copy = *scenario;
+    *copy = *tradeoff->scenario;
     copy->cluster.node.keyspaces = copy->cluster.keyspaces;
-    bool is_calm = piece->trial <= TRIAL_STALENESS;
-    if (is_calm)
+    if (piece->trial == DURING_NO_FAULT || piece->trial == TRIAL_STALENESS)
         copy->fault_count = 0;
+    else if (piece->trial != TRIAL_AS_WRITTEN)
+        topology_stage(&tradeoff->faults[piece->trial], copy);
     if (piece->trial == TRIAL_STALENESS)
         fit_probes(copy, count_probes(piece));
-    if (piece->trial == TRIAL_SPLIT)
-        split_arrange(&piece->split, copy);
-    for (uint32_t i = 0; i < copy->cluster.node.keyspace_count; i++) {
-        struct keyspace_config *keyspace = &copy->cluster.keyspaces[i];
-        tradeoff_setting_apply(&piece->row->setting, &scenario->cluster, keyspace);
-        keyspace->sloppy =
-            piece->quorum == SLOPPY && (!is_calm || scenario->cluster.keyspaces[i].sloppy);
-        keyspace->linearizable = false;
-        if (piece->row->is_consensus)
-            make_linearizable(keyspace);
-        if (is_calm && piece->quorum == STRICT) {
-            keyspace->strict = true;
-            if (keyspace->dw < keyspace->w)
-                keyspace_take_stored_dw(keyspace, DW_STORED_AS_W);
-        }
-    }
+    for (uint32_t i = 0; i < copy->cluster.node.keyspace_count; i++)
+        (void)tradeoff_setting_apply(&row->setting, row->mode, tradeoff->scenario,
+                                     &copy->cluster.keyspaces[i]);
     for (uint32_t i = 0; i < copy->group_count; i++) {
         struct client_group *group = &copy->groups[i];
         group->r = group->w = group->dw = group->pr = group->pw = 0;
-        if (piece->row->is_consensus)
+        if (row->mode == MODE_LINEARIZABLE)
             write_plainly(group);
         at[i] = prefixes->size;
         append_format(prefixes, "%s%llu.%c", group->key_prefix, (unsigned long long)piece->seed, 0);
     }
     for (uint32_t i = 0; i < copy->group_count; i++)
         copy->groups[i].key_prefix = (const char *)prefixes->data + at[i];
-    probes_relax_oracles(copy, ORACLE_OFF);
+    set_expectations(tradeoff, piece->trial, copy);
     return copy;
 }
 
-static void take_ages(struct bytes probes, struct series *ages) {
+/* So many reads of one age would outweigh the others. */
+static bool is_for_objective(const struct scenario_tradeoff *asked, const struct probe *probe) {
+    for (uint32_t i = 0; i < asked->objective_count; i++) {
+        const struct tradeoff_objective *one = &asked->objectives[i];
+        if (one->during == DURING_NO_FAULT && one->fresh_after.nanoseconds > 0 &&
+            probe->due - probe->written == one->fresh_after.nanoseconds)
+            return true;
+    }
+    return false;
+}
+
+static void take_ages(const struct scenario *scenario, struct bytes probes, struct series *ages) {
     const struct probe *probe = (const void *)probes.data;
     for (size_t i = 0; i < probes.size / sizeof *probe; i++, probe++) {
-        if (probe->is_answered && probe->kind == PROBE_REREAD)
+        if (probe->is_answered && probe->kind == PROBE_REREAD &&
+            !is_for_objective(&scenario->tradeoff, probe))
             *LIST_ADD(&ages->values) =
                 visibility_read(probe->sent - probe->written, probe->is_stale);
     }
@@ -127,7 +134,6 @@ static void take_ages(struct bytes probes, struct series *ages) {
 /* --- all of them ------------------------------------------------------------------------------ */
 
 struct plan {
-    const struct scenario *scenario;
     LIST_OF(struct piece) pieces;
     struct progress *progress;
     struct tradeoff *tradeoff;
@@ -157,9 +163,23 @@ static uint64_t most_repeats(const struct piece *piece) {
     return min_u64(max_u64(fit, AT_LEAST), AT_MOST) * max_u32(1, SEEDS / piece->seeds);
 }
 
+static void add_objectives(const struct need *need, const struct run *run, uint32_t trial,
+                           struct measured *measured) {
+    for (uint32_t i = 0, place = 0; i < need->count; i++) {
+        if (need->items[i].trial != trial || need->items[i].kind == CLAUSE_BOUND)
+            continue;
+        struct objective_result worst =
+            objective_worst(&run_history(run)->requests->objectives[place],
+                            &run_scenario(run)->expect.objectives[place]);
+        measured->samples[i].tally.hits += (uint32_t)worst.good;
+        measured->samples[i].tally.all += (uint32_t)worst.due;
+        place++;
+    }
+}
+
 /* A light load is repeated with other draws. A longer run would describe another cluster, with
  * warmer caches and more data. */
-static void time_clients(struct piece *piece, struct child *child) {
+static void time_clients(const struct need *need, struct piece *piece, struct child *child) {
     uint64_t repeats = most_repeats(piece);
     struct measured measured = {0};
     struct latencies times = {0};
@@ -178,6 +198,7 @@ static void time_clients(struct piece *piece, struct child *child) {
         (void)run_go_to(run, (struct instant){load.high});
         run_await_clients(run, INSTANT_NEVER);
         latencies_take(run_history(run), &times);
+        add_objectives(need, run, DURING_NO_FAULT, &measured);
         measured.operation_count += (uint32_t)(*operations - before);
         run_destroy(run);
     }
@@ -185,22 +206,52 @@ static void time_clients(struct piece *piece, struct child *child) {
     child_answer(child, bytes_of(&measured, sizeof measured), bytes_of(&times, sizeof times));
 }
 
-static void probe(const struct plan *plan, struct piece *piece, struct child *child) {
+static void run_as_written(const struct need *need, struct piece *piece, struct child *child) {
     struct measured measured = {0};
-    struct instant end = {piece->scenario->duration.nanoseconds};
-    struct run *run =
-        run_create_with(piece->scenario, piece->seed,
-                        &(struct run_setup){.keeps_log = piece->trial == TRIAL_SPLIT});
+    struct run_result result;
+    struct run *run = run_create(piece->scenario, piece->seed);
+    run_execute(run, INSTANT_NEVER, &result);
+    add_objectives(need, run, TRIAL_AS_WRITTEN, &measured);
+    for (uint32_t i = 0; i < need->count; i++) {
+        uint32_t index = need->items[i].index;
+        if (need->items[i].kind != CLAUSE_BOUND || index >= result.service.bound_count)
+            continue;
+        const struct bound_result *bound = &result.service.bounds[index];
+        measured.samples[i].metric = (double)bound->value;
+        measured.samples[i].tally.all =
+            run_has_samples(run, bound->figure, piece->scenario->expect.limits[index].clients);
+    }
+    measured.operation_count = (uint32_t)result.figures[FIGURE_OPERATIONS];
+    child_answer(child, bytes_of(&measured, sizeof measured), (struct bytes){0});
+    run_destroy(run);
+}
+
+static void probe_staleness(const struct piece *piece, struct run *run, struct prober *prober) {
+    struct span time = {scenario_load_time(piece->scenario).low,
+                        piece->scenario->duration.nanoseconds};
+    prober_plan(prober, PROBE_WRITE, count_probes(piece), time.from, time.until, PROBE_ANY_AGE);
+    tradeoff_plan_rereads(prober, piece->scenario, DURING_NO_FAULT, count_probes(piece) / 2, time);
+    (void)run_go_to(run, (struct instant){time.until});
+}
+
+static void probe(const struct tradeoff *tradeoff, struct piece *piece, struct child *child) {
+    struct measured measured = {0};
+    struct run *run = run_create(piece->scenario, piece->seed);
     struct prober *prober = prober_create(run, piece->seed);
     const struct probes *probes = prober_probes(prober);
     if (piece->trial == TRIAL_STALENESS)
-        prober_plan(prober, PROBE_WRITE, count_probes(piece),
-                    scenario_load_time(piece->scenario).low, end.nanoseconds, PROBE_ANY_AGE);
-    if (piece->trial == TRIAL_FAULTS)
-        tradeoff_probe_faults(run, prober, &measured.answers);
-    else if (run_go_to(run, end) && piece->trial == TRIAL_SPLIT)
-        split_take_answers(run_history(run)->log, split_times_of(&plan->scenario->cluster),
-                           &measured.split);
+        probe_staleness(piece, run, prober);
+    else
+        tradeoff_probe_fault(run, prober, (enum during)piece->trial, &measured.answers);
+    for (uint32_t i = 0; i < tradeoff->need.count; i++) {
+        if (tradeoff->need.items[i].trial != piece->trial)
+            continue;
+        struct tradeoff_objective asked =
+            piece->scenario->tradeoff.objectives[tradeoff->need.items[i].index];
+        if (topology_replaces_clients(&tradeoff->faults[asked.during]))
+            asked.objective.clients = NULL;
+        measured.samples[i].tally = tradeoff_count_probes(run, prober, &asked);
+    }
     measured.operation_count =
         probes->count + (uint32_t)run_history(run)->figures[FIGURE_OPERATIONS];
     size_t size = piece->trial == TRIAL_STALENESS ? probes->count * sizeof *probes->items : 0;
@@ -212,20 +263,16 @@ static void probe(const struct plan *plan, struct piece *piece, struct child *ch
 static bool simulate(void *context, uint64_t job, struct child *child) {
     const struct plan *plan = context;
     struct piece *piece = &plan->pieces.items[job];
-    piece->scenario = copy_for(plan->scenario, piece);
-    if (piece->trial == TRIAL_CLIENTS)
-        time_clients(piece, child);
+    piece->scenario = copy_for(plan->tradeoff, piece);
+    if (piece->trial == DURING_NO_FAULT)
+        time_clients(&plan->tradeoff->need, piece, child);
+    else if (piece->trial == TRIAL_AS_WRITTEN)
+        run_as_written(&plan->tradeoff->need, piece, child);
     else
-        probe(plan, piece, child);
+        probe(plan->tradeoff, piece, child);
     free(piece->scenario);
     buffer_deinit(&piece->prefixes);
-    split_deinit(&piece->split);
     return true;
-}
-
-static void take_traffic(const struct measured *measured, struct traffic *traffic) {
-    traffic->bytes += measured->bytes_sent;
-    traffic->requests += measured->operation_count;
 }
 
 static bool take(void *context, const struct job_end *end) {
@@ -238,19 +285,20 @@ static bool take(void *context, const struct job_end *end) {
     struct measured *measured = (void *)end->answer.data;
     struct bytes rest = bytes_of(measured + 1, end->answer.size - sizeof *measured);
     row->operations += measured->operation_count;
-    if (piece->trial == TRIAL_CLIENTS && piece->quorum == STRICT) {
-        memcpy(LIST_ADD(&row->linearizable_times), rest.data, rest.size);
-        take_traffic(measured, &row->linearizable_traffic);
-    } else if (piece->trial == TRIAL_CLIENTS) {
+    if (piece->trial == DURING_NO_FAULT) {
         memcpy(LIST_ADD(&row->times), rest.data, rest.size);
-        take_traffic(measured, &row->traffic);
+        row->sent.bytes += measured->bytes_sent;
+        row->sent.requests += measured->operation_count;
         row->runs++;
     } else if (piece->trial == TRIAL_STALENESS) {
-        take_ages(rest, &row->read_ages);
-    } else if (piece->trial == TRIAL_SPLIT) {
-        *LIST_ADD(&row->splits[piece->quorum]) = measured->split;
-    } else {
-        *LIST_ADD(&row->answers[piece->quorum]) = measured->answers;
+        take_ages(plan->tradeoff->scenario, rest, &row->read_ages);
+    } else if (piece->trial != TRIAL_AS_WRITTEN) {
+        *LIST_ADD(&row->answers[piece->trial]) = measured->answers;
+    }
+    for (uint32_t i = 0; i < plan->tradeoff->need.count; i++) {
+        measured->samples[i].clause = i;
+        if (plan->tradeoff->need.items[i].trial == piece->trial)
+            *LIST_ADD(&row->samples) = measured->samples[i];
     }
     progress_show(plan->progress, ++plan->tradeoff->runs_done, "measured");
     drafts_note_work(&plan->tradeoff->drafts, end->cpu_nanoseconds, plan->progress);
@@ -264,11 +312,11 @@ static void wait_for_run(void *context, const struct job_progress *run) {
         drafts_note_work(&plan->tradeoff->drafts, 0, plan->progress);
 }
 
-/* Seed by seed. In each, the main plot comes first, then what the advice needs, then the rest. */
+/* Seed by seed. In each, the runs without faults come first, and strict modes last. */
 static uint32_t urgency_of(const struct piece *piece) {
-    if (piece->row->is_consensus || piece->trial == TRIAL_SPLIT)
-        return 3;
-    return piece->quorum == STRICT ? 2 : piece->trial == TRIAL_FAULTS;
+    if (piece->row->mode >= MODE_STRICT)
+        return 2;
+    return piece->trial != DURING_NO_FAULT && piece->trial != TRIAL_STALENESS;
 }
 
 static int by_urgency(const void *left, const void *right) {
@@ -280,45 +328,30 @@ static int by_urgency(const void *left, const void *right) {
     return (a->place > b->place) - (a->place < b->place);
 }
 
-static void add_piece(struct plan *plan, struct tradeoff_row *row, uint64_t seed, enum trial trial,
-                      enum quorum quorum) {
-    if (row != NULL)
-        *LIST_ADD(&plan->pieces) =
-            (struct piece){.row = row, .seed = seed, .trial = trial, .quorum = quorum};
-}
-
-/* Linearizable keys are never stale, and have no sloppy quorums. */
-static void plan_seed(struct plan *plan, struct tradeoff_row *row, uint64_t seed, bool has_split) {
-    uint32_t first = plan->pieces.count;
-    if (tradeoff_setting_can_be_linearizable(&row->setting))
-        add_piece(plan, row, seed, TRIAL_CLIENTS, STRICT);
-    add_piece(plan, row, seed, TRIAL_CLIENTS, SLOPPY);
-    add_piece(plan, row->consensus, seed, TRIAL_CLIENTS, SLOPPY);
-    add_piece(plan, row, seed, TRIAL_STALENESS, SLOPPY);
-    for (enum trial trial = TRIAL_FAULTS; trial <= (has_split ? TRIAL_SPLIT : TRIAL_FAULTS);
-         trial++) {
-        add_piece(plan, row, seed, trial, SLOPPY);
-        add_piece(plan, row, seed, trial, STRICT);
-        add_piece(plan, row->consensus, seed, trial, STRICT);
-    }
-    for (uint32_t i = first; i < plan->pieces.count; i++) {
-        plan->pieces.items[i].seeds = row->wanted;
-        plan->pieces.items[i].place = i;
+static void plan_seed(struct plan *plan, const struct tradeoff_row *first, uint64_t seed) {
+    for (uint32_t i = 0; i < MODES * TRIALS; i++) {
+        struct piece piece = {.row = first->as[i / TRIALS],
+                              .seed = seed,
+                              .trial = i % TRIALS,
+                              .place = plan->pieces.count,
+                              .seeds = first->wanted};
+        if (piece.row != NULL && piece.row->sources[piece.trial] == piece.row)
+            *LIST_ADD(&plan->pieces) = piece;
     }
 }
 
 void tradeoff_measure(struct tradeoff *tradeoff, uint64_t first_seed, struct progress *progress) {
-    struct plan plan = {.scenario = tradeoff->scenario, .progress = progress, .tradeoff = tradeoff};
+    struct plan plan = {.progress = progress, .tradeoff = tradeoff};
     progress->total = 0;
-    for (uint32_t i = 0; i < tradeoff->count; i++) {
+    for (uint32_t i = 0; i < tradeoff->setting_count; i++) {
         struct tradeoff_row *row = &tradeoff->rows[i];
         uint32_t most = row->runs == 0 ? row->wanted : 2 * row->runs;
         struct plan of_seed = {0};
-        plan_seed(&of_seed, row, 0, tradeoff_has_split(tradeoff));
+        plan_seed(&of_seed, row, 0);
         progress->total += max_u64(row->wanted, row->runs) * of_seed.pieces.count;
         LIST_DEINIT(&of_seed.pieces);
         for (uint32_t run = row->runs; run < row->wanted && run < most; run++)
-            plan_seed(&plan, row, first_seed + run, tradeoff_has_split(tradeoff));
+            plan_seed(&plan, row, first_seed + run);
     }
     tradeoff->runs_planned = progress->total;
     if (plan.pieces.count > 0)

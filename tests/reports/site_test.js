@@ -83,7 +83,7 @@ const claims = {
       await page.goto(home());
       await page.getByRole("link", {name}).click();
       await page.waitForURL(/\/try\//);
-      await page.waitForSelector("svg:visible, img:visible");
+      await page.waitForSelector("svg:visible, img:visible, #plot .bar:visible");
       await page.getByRole("link", {name: "The manual"}).click();
       await page.waitForURL(home());
     }

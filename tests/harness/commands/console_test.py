@@ -111,7 +111,7 @@ class Console(unittest.TestCase):
             LOSES.replace("rate: 20", "rate: 400").replace("set: 1", "set: 1, get: 1"))
         one, two = (self.pretty("tradeoff", "loses.yaml", "--r", "2", "--w", "1,2", "--seed", "1",
                                 "-o", "out", "--jobs", jobs) for jobs in "12")
-        self.assertRegex(one, r"\nR=2 W=1 +[\d.]+ ms +[\d.]+ ms .* no\nR=2 W=2 .* yes\n")
+        self.assertRegex(one, r"\nR=2 W=1 +[\d.]+ ms +[\d.]+ ms .* %\nR=2 W=2 .* %\n")
         self.assertEqual(one, two)
 
     def test_explore_lists_marks_only_on_request(self):

@@ -291,9 +291,11 @@ class Commands(unittest.TestCase):
                                       for w in ("local", "each")])
         self.assertLess(float(rows["R=local W=local"]["read_and_write_ms"]), 10)
         self.assertGreater(float(rows["R=local W=each"]["read_and_write_ms"]), 80)
-        self.assertEqual(re.findall(r">(R=[^<]*)(?:\s*<[^>]*>)+((?:in|for) [^<]*)<",
+        self.assertEqual(re.findall(r">(R=[^<]*)(?:\s*<[^>]*>)+(advised|nearest)<",
                                     text_of("out/choice.svg")),
-                         [(name, row["mark"]) for name, row in rows.items() if row["mark"]])
+                         [("R=3 W=local", "advised")])
+        # With two replicas in a data centre, R=local needs both: it fails while one is down.
+        self.assertEqual([name for name, row in rows.items() if row["mark"]], ["R=3 W=local"])
         for text in said, text_of("out/page.html"):
             self.assertIn("between us and eu 40.0 ms (40.0 ms); a write to disk 0.03 ms", text)
         self.write("quorums.yaml", QUORUMS % "")
@@ -308,7 +310,7 @@ class Commands(unittest.TestCase):
                             "--w", "2")
         self.assertIn("<mark> & cut off", said)
         self.assertNotIn("<mark>", text_of("out/page.html"))
-        self.assertIn("While &#60;mark&#62; &#38; cut off", text_of("out/page.html"))
+        self.assertIn("while &#60;mark&#62; &#38; cut off", text_of("out/page.html"))
 
     def test_the_name_of_a_keyspace_stays_text_in_a_history(self):
         name = 'the "hot" \\ keys\n</script>'

@@ -218,7 +218,7 @@ ELSEWHERE = {
     "clients.entry": "name limit program time directory",
     "when": "command key clients chance moment",
 }
-JUDGEMENT = ["expect", "reaches.entry", "objectives.entry", "tradeoff"]
+JUDGEMENT = ["expect", "reaches.entry", "objectives.entry", "tradeoff", "tradeoff.objectives.entry"]
 
 
 def merge(to, more):

@@ -207,15 +207,14 @@ class RealClusterFile(unittest.TestCase):
         self.assertGreater(float(local["partition_strict_answered"]), 0.99)
         self.assertGreater(float(local["partition_strict_stale"]), 0.2)
         self.assertLess(float(each["partition_strict_answered"]), 0.8)
-        self.assertEqual(float(each["partition_strict_stale"]), 0)
+        self.assertEqual(each["partition_strict_stale"], "")  # no write is there to be missed
         advice = dict(re.findall(r"^Keyspace (\S+).*\n((?:  .*\n)+)", said, re.M))
-        self.assertIn("stale when a fallback takes part", advice["default"])
-        self.assertIn("use N=3 R=2 W=2 with sloppy: false", advice["<i>fast"])
-        self.assertIn("Reads see every acknowledged write", advice["sites"])
+        self.assertTrue(said.startswith("Keep N=3 R=2 W=2, sloppy: true for keyspace default."))
+        self.assertIn("can be lost with one disk", advice["<i>fast"])
+        self.assertIn("A read sees every acknowledged write", advice["sites"])
         page = text_of("out/page.html")
-        self.assertIn("<h3>&#60;i&#62;fast (s:*)</h3>", page)
+        self.assertNotIn("<i>fast", page)
         self.assertIn("4 simulated nodes", page)
-        self.assertNotIn("shopping cart", page)
         self.assert_no_secrets(said, *map(text_of, glob.glob("out/*")))
 
 

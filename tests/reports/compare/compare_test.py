@@ -147,12 +147,13 @@ class Probes(Commands):
         self.assertRegex(self.sim("freshness calm.yaml --seed 1"),
                          r"fresh +99.9 % after +(79|80)\.")
 
-    def test_too_few_samples_are_unknown_and_give_no_advice(self) -> None:
+    def test_too_few_samples_are_unknown_and_meet_no_need(self) -> None:
         Path("blink.yaml").write_text(SHOP.replace("rate: 100", "rate: 1") +
-                                      "faults: [{at: 1s, for: 1ms, kind: pause, nodes: n1}]")
+                                      "faults: [{at: 1s, for: 1ms, kind: pause, nodes: n1}]\n"
+                                      "tradeoff: {objectives: [{during: faults, at_least: 9%}]}")
         said = self.sim("tradeoff blink.yaml --r 2 --w 2 --seed 1 -o out --pretty")
-        self.assertRegex(said, r"p[59]0 .*\n.*\(default\) +[\d.]+ ms( +unknown){4}")
-        self.assertEqual(said.count("Setting     unknown"), 3)
+        self.assertRegex(said, r"p[59]0 .*\n.*\nR=2 W=2 +[\d.]+ ms( +unknown){2} .* unknown\n")
+        self.assertRegex(said, r"^No measured setting meets .*\n.*\n +Unknown .* too few samples")
         row = rows_of("out/settings.csv")[0]
         self.assertEqual((row["read_p999_ms"], row["fresh_after_ms"], row["strict_answered"]),
                          ("", "", ""))
