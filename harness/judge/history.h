@@ -71,6 +71,7 @@ struct write_record {
     uint32_t seen_from; /* into history->seen */
     uint32_t previous;  /* the key's write before this one; 0 none */
     uint32_t previous_delete;
+    uint32_t previous_open_delete; /* the same among those that may be under way or in doubt */
     uint32_t builds_on; /* the value that its client had last read or written; 0: none */
     uint32_t mark;      /* of the last search that looked at it */
     uint16_t client;
@@ -135,7 +136,7 @@ struct read_request {
  * can tell. */
 struct key_record {
     uint64_t revived_at; /* when a value last ceased to count as expired (lapses.c) */
-    uint32_t last_write, last_delete, last_update;
+    uint32_t last_write, last_delete, last_open_delete, last_update;
     uint32_t stored_write;                 /* 0: the key began empty, or nobody has used it */
     uint64_t hinted_at, fallback_asked_at; /* when a hint was last stored, or read; 0: never */
     uint64_t queried_at;                   /* when a strict write last had its timestamp */
@@ -152,6 +153,11 @@ struct key_record {
     bool has_ballots; /* its keyspace is linearizable at some time of the run */
     uint8_t spelling; /* enum spelling, of its clients' commands */
 };
+
+/* Whether the write may yet take effect. */
+static inline bool write_is_open(const struct write_record *write) {
+    return write->outcome == WRITE_UNDER_WAY || write->outcome == WRITE_IN_DOUBT;
+}
 
 static inline bool key_is_collection(const struct key_record *key) {
     return key->spelling > SPELLING_SCRIPTS;

@@ -35,6 +35,19 @@ static bool is_spelled_as_update(const struct history *history, enum client_acti
     return action != ACTION_REMOVE || history->scenario->spelling != SPELLING_SETS;
 }
 
+/* Deletes whose outcome is known leave the list of open ones, which would else grow with the run. */
+static void add_delete(struct history *history, struct key_record *key, uint32_t id) {
+    for (uint32_t *link = &key->last_open_delete; *link != 0;) {
+        struct write_record *earlier = &history->writes[*link];
+        if (write_is_open(earlier))
+            link = &earlier->previous_open_delete;
+        else
+            *link = earlier->previous_open_delete;
+    }
+    history->writes[id].previous_open_delete = key->last_open_delete;
+    key->last_delete = key->last_open_delete = id;
+}
+
 static uint32_t add_write(struct history *history, const struct write_request *request,
                           const struct id_set *seen, struct instant now) {
     CHECK(request->key < history->key_count);
@@ -83,7 +96,7 @@ static uint32_t add_write(struct history *history, const struct write_request *r
     key->has_blind_write |= request->blind;
     key->has_updates |= action >= ACTION_FIRST_OF_TYPES || request->ttl != 0;
     if (request->deletes)
-        key->last_delete = id;
+        add_delete(history, key, id);
     return id;
 }
 

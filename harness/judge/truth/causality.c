@@ -275,11 +275,10 @@ bool history_is_covered(struct history *history, uint32_t id, const struct id_se
 
 uint32_t history_guess_delete(const struct history *history, uint32_t key, uint32_t host) {
     uint32_t found = 0, candidates = 0, found_here = 0;
-    for (uint32_t id = history->keys[key].last_delete; id != 0;
-         id = history->writes[id].previous_delete) {
+    for (uint32_t id = history->keys[key].last_open_delete; id != 0;
+         id = history->writes[id].previous_open_delete) {
         const struct write_record *write = &history->writes[id];
-        if (!write->deletes ||
-            (write->outcome != WRITE_UNDER_WAY && write->outcome != WRITE_IN_DOUBT))
+        if (!write_is_open(write))
             continue;
         found = id;
         candidates++;
