@@ -171,6 +171,9 @@ static inline uint32_t load_u32(const uint8_t *from) {
     memcpy(&value, from, sizeof value);
     return value;
 }
+static inline void store_u32(uint8_t *to, uint32_t value) {
+    memcpy(to, &value, sizeof value);
+}
 
 _Static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__,
                "formats are written for little-endian hosts");

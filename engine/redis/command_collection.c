@@ -19,7 +19,7 @@ static const char *set_fields(struct key_call *call, bool says_ok) {
         command_put_wrong_count(call->out, call->words.items[0]);
         return NULL;
     }
-    struct collection *fields = key_call_open(call, VALUE_HASH);
+    struct collection *fields = key_call_edit(call, VALUE_HASH);
     if (fields == NULL)
         return COMMAND_WRONG_TYPE;
     uint32_t added = put_all(fields, call->words);
@@ -38,9 +38,17 @@ const char *command_hmset(struct key_call *call) {
     return set_fields(call, true);
 }
 
+const char *command_hsetnx(struct key_call *call) {
+    struct field_list *fields = key_call_open(call, VALUE_HASH);
+    if (fields == NULL || field_list_find(fields, call->words.items[2]) == NULL)
+        return set_fields(call, false);
+    resp_put_integer(call->out, 0);
+    return NULL;
+}
+
 /* A command that adds nothing changes nothing. */
-static const char *add_new(struct key_call *call, enum value_type type) {
-    struct collection *fields = key_call_open(call, type);
+const char *command_sadd(struct key_call *call) {
+    struct collection *fields = key_call_edit(call, VALUE_SET);
     if (fields == NULL)
         return COMMAND_WRONG_TYPE;
     uint32_t added = put_all(fields, call->words);
@@ -48,16 +56,8 @@ static const char *add_new(struct key_call *call, enum value_type type) {
     return added == 0 ? NULL : key_call_close(call);
 }
 
-const char *command_hsetnx(struct key_call *call) {
-    return add_new(call, VALUE_HASH);
-}
-
-const char *command_sadd(struct key_call *call) {
-    return add_new(call, VALUE_SET);
-}
-
 static const char *remove_all(struct key_call *call, enum value_type type) {
-    struct collection *fields = key_call_open(call, type);
+    struct collection *fields = key_call_edit(call, type);
     if (fields == NULL)
         return COMMAND_WRONG_TYPE;
     uint32_t removed = 0;
@@ -80,11 +80,11 @@ const char *command_srem(struct key_call *call) {
 enum asked { ASKS_PRESENCE, ASKS_VALUE, ASKS_LENGTH };
 
 static const char *look_up(struct key_call *call, enum value_type type, enum asked asked) {
-    const struct collection *fields = key_call_open(call, type);
+    struct field_list *fields = key_call_open(call, type);
     if (fields == NULL)
         return COMMAND_WRONG_TYPE;
     for (uint32_t i = 2; i < call->words.count && !key_call_reply_is_too_large(call); i++) {
-        const struct collection_field *field = collection_find(fields, call->words.items[i]);
+        const struct collection_field *field = field_list_find(fields, call->words.items[i]);
         if (asked == ASKS_PRESENCE)
             resp_put_integer(call->out, field != NULL);
         else if (asked == ASKS_LENGTH)
@@ -127,29 +127,29 @@ const char *command_smismember(struct key_call *call) {
 
 enum { NAMES = 1, VALUES = 2 };
 
-static void put_fields(const struct collection *fields, uint32_t parts, struct buffer *out) {
-    for (uint32_t i = 0; i < fields->count; i++) {
-        if ((parts & NAMES) != 0)
-            resp_put_bulk(out, fields->items[i].name);
-        if ((parts & VALUES) != 0)
-            resp_put_bulk(out, fields->items[i].value);
-    }
+static void put_field(const struct collection_field *field, uint32_t parts, struct buffer *out) {
+    if ((parts & NAMES) != 0)
+        resp_put_bulk(out, field->name);
+    if ((parts & VALUES) != 0)
+        resp_put_bulk(out, field->value);
 }
 
 /* Without any part, only their number. */
 static const char *list(struct key_call *call, enum value_type type, uint32_t parts) {
-    const struct collection *fields = key_call_open(call, type);
+    struct field_list *fields = key_call_open(call, type);
     if (fields == NULL)
         return COMMAND_WRONG_TYPE;
+    uint32_t count = field_list_count(fields);
     if (parts == 0)
-        resp_put_integer(call->out, fields->count);
+        resp_put_integer(call->out, count);
     else if (type == VALUE_SET)
-        resp_put_set(call->out, call->protocol, fields->count);
+        resp_put_set(call->out, call->protocol, count);
     else if (parts == (NAMES | VALUES))
-        resp_put_map(call->out, call->protocol, fields->count);
+        resp_put_map(call->out, call->protocol, count);
     else
-        resp_put_array(call->out, fields->count);
-    put_fields(fields, parts, call->out);
+        resp_put_array(call->out, count);
+    for (uint32_t i = 0; parts != 0 && i < count; i++)
+        put_field(field_list_at(fields, i), parts, call->out);
     return NULL;
 }
 
@@ -212,15 +212,14 @@ static const char *take_scan_options(struct words words, enum value_type type,
 }
 
 /* False when that has used up the update's steps. */
-static bool keep_matching(struct key_runner *runner, struct collection *fields,
-                          struct bytes pattern) {
+static bool find_matching(struct key_runner *runner, struct bytes pattern,
+                          struct collection *matching) {
     int64_t allowed = (int64_t)runner->steps_max - (int64_t)runner->steps, left = allowed;
-    uint32_t kept = 0;
-    for (uint32_t i = 0; i < fields->count && left >= 0; i++) {
-        if (glob_matches_within(pattern, fields->items[i].name, false, &left))
-            fields->items[kept++] = fields->items[i];
+    for (uint32_t i = 0; i < field_list_count(&runner->fields) && left >= 0; i++) {
+        const struct collection_field *field = field_list_at(&runner->fields, i);
+        if (glob_matches_within(pattern, field->name, false, &left))
+            *LIST_ADD(matching) = *field;
     }
-    fields->count = kept;
     return key_runner_charge(runner, (uint64_t)(allowed - left));
 }
 
@@ -229,21 +228,24 @@ static const char *scan(struct key_call *call, enum value_type type) {
     struct bytes pattern = bytes_of_text("*");
     if (!is_cursor(call->words.items[2]))
         return "ERR invalid cursor";
-    struct collection *fields = key_call_open(call, type);
+    const struct field_list *fields = key_call_open(call, type);
     if (fields == NULL)
         return COMMAND_WRONG_TYPE;
-    uint32_t parts = collection_has_values(fields) ? NAMES | VALUES : NAMES;
-    const char *error =
-        fields->count > 0 ? take_scan_options(call->words, type, &pattern, &parts) : NULL;
+    uint32_t parts = type != VALUE_SET ? NAMES | VALUES : NAMES;
+    const char *error = field_list_count(fields) > 0
+                            ? take_scan_options(call->words, type, &pattern, &parts)
+                            : NULL;
     if (error != NULL)
         return error;
-    if (!keep_matching(call->runner, fields, pattern))
-        return CALL_TAKES_TOO_LONG;
+    struct collection matching = {0};
+    bool is_whole = find_matching(call->runner, pattern, &matching);
     resp_put_array(call->out, 2);
     resp_put_text(call->out, "0");
-    resp_put_array(call->out, parts == NAMES ? fields->count : 2 * fields->count);
-    put_fields(fields, parts, call->out);
-    return NULL;
+    resp_put_array(call->out, parts == NAMES ? matching.count : 2 * matching.count);
+    for (uint32_t i = 0; i < matching.count; i++)
+        put_field(&matching.items[i], parts, call->out);
+    LIST_DEINIT(&matching);
+    return is_whole ? NULL : CALL_TAKES_TOO_LONG;
 }
 
 const char *command_hscan(struct key_call *call) {

@@ -13,7 +13,7 @@ static struct bytes serve(struct script_run *run, struct words words, enum resp_
     buffer_clear(call->out);
     key_command_run_in_script(call, run->keys.count > 0 ? run->keys.items : NULL);
     run->steps += STEPS_OF_COMMAND + words.count +
-                  (key_call_value(call).size + call->out->size) / VALUE_BYTES_PER_STEP;
+                  (key_call_string_bytes(call) + call->out->size) / VALUE_BYTES_PER_STEP;
     run->is_refused = call->runner->notes.is_refusal;
     return buffer_bytes(call->out);
 }
@@ -56,6 +56,7 @@ static enum script_end run_paced(struct key_runner *runner, struct script_run *r
 static void run_script(struct key_call *call, const struct script_source *script,
                        uint32_t key_count) {
     const struct bytes *keys = call->words.items + SCRIPT_FIRST_KEY_WORD;
+    key_call_flush(call);
     struct key_draft draft = {.run = call->draft->run};
     struct buffer reply = {0};
     struct key_call inner = *call;
@@ -72,10 +73,12 @@ static void run_script(struct key_call *call, const struct script_source *script
         .prng = &call->runner->prng,
         .out = call->out};
     enum script_end end = run_paced(call->runner, &run);
-    if (end == SCRIPT_RETURNED)
+    if (end == SCRIPT_RETURNED) {
+        key_call_flush(&inner);
         key_draft_commit(&draft, &call->draft->run, &call->draft->made);
-    else
+    } else {
         put_failure(call, end, &run);
+    }
     buffer_deinit(&draft.made);
     buffer_deinit(&reply);
 }

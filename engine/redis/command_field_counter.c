@@ -9,18 +9,17 @@ static struct bytes number_in(const struct collection *fields, struct bytes name
 
 /* Frees the sum. */
 static const char *store(struct key_call *call, struct collection *fields, struct buffer *sum) {
-    (void)collection_put(fields,
-                         (struct collection_field){call->words.items[2], buffer_bytes(sum)});
-    const char *error = key_call_close(call);
+    struct bytes value = key_call_keep(call, buffer_bytes(sum));
     buffer_deinit(sum);
-    return error;
+    (void)collection_put(fields, (struct collection_field){call->words.items[2], value});
+    return key_call_close(call);
 }
 
 const char *command_hincrby(struct key_call *call) {
     int64_t amount, number;
     if (!counter_parse(call->words.items[3], &amount))
         return COMMAND_NOT_INTEGER;
-    struct collection *fields = key_call_open(call, VALUE_HASH);
+    struct collection *fields = key_call_edit(call, VALUE_HASH);
     if (fields == NULL)
         return COMMAND_WRONG_TYPE;
     if (!counter_parse(number_in(fields, call->words.items[2]), &number))
@@ -38,7 +37,7 @@ const char *command_hincrbyfloat(struct key_call *call) {
     enum fraction_kind kind = host_fraction_kind(amount);
     if (kind != FRACTION_FINITE)
         return kind == FRACTION_INVALID ? CALL_NOT_FRACTION : "ERR value is NaN or Infinity";
-    struct collection *fields = key_call_open(call, VALUE_HASH);
+    struct collection *fields = key_call_edit(call, VALUE_HASH);
     if (fields == NULL)
         return COMMAND_WRONG_TYPE;
     struct bytes number = number_in(fields, call->words.items[2]);

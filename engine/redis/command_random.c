@@ -7,6 +7,15 @@ struct draw {
     int64_t count; /* negative: so many, and each may come again */
 };
 
+/* A bit for each field. */
+struct choice {
+    uint64_t bits[COLLECTION_FIELDS_MAX / 64];
+};
+
+static bool is_chosen(const struct choice *choice, uint32_t position) {
+    return (choice->bits[position / 64] >> position % 64 & 1) != 0;
+}
+
 static void put_field(struct key_call *call, const struct draw *draw,
                       const struct collection_field *field) {
     if (draw->with_values && call->protocol == RESP_3)
@@ -18,19 +27,35 @@ static void put_field(struct key_call *call, const struct draw *draw,
         resp_put_bulk(call->out, field->value);
 }
 
-/* Leaves the others in `fields`. Source: Knuth, The Art of Computer Programming, 3.4.2 S. */
-static void put_distinct(struct key_call *call, const struct draw *draw, struct collection *fields,
-                         uint64_t wanted) {
+/* Source: Bentley and Floyd, "A sample of brilliance", 1987. */
+static void choose_distinct(struct prng *prng, uint32_t count, uint32_t wanted,
+                            struct choice *choice) {
+    for (uint32_t last = count - wanted; last < count; last++) {
+        uint32_t drawn = (uint32_t)prng_below(prng, last + 1);
+        drawn = is_chosen(choice, drawn) ? last : drawn;
+        choice->bits[drawn / 64] |= UINT64_C(1) << drawn % 64;
+    }
+}
+
+static void put_chosen(struct key_call *call, const struct draw *draw, struct field_list *fields,
+                       const struct choice *choice) {
+    for (uint32_t word = 0; word * 64 < field_list_count(fields); word++) {
+        for (uint64_t bits = choice->bits[word]; bits != 0; bits &= bits - 1)
+            put_field(call, draw,
+                      field_list_at(fields, word * 64 + (uint32_t)__builtin_ctzll(bits)));
+    }
+}
+
+static const char *remove_chosen(struct key_call *call, const struct draw *draw,
+                                 const struct choice *choice) {
+    struct collection *fields = key_call_edit(call, draw->type);
     uint32_t kept = 0;
     for (uint32_t i = 0; i < fields->count; i++) {
-        if (wanted > 0 && prng_below(&call->runner->prng, fields->count - i) < wanted) {
-            put_field(call, draw, &fields->items[i]);
-            wanted--;
-        } else {
+        if (!is_chosen(choice, i))
             fields->items[kept++] = fields->items[i];
-        }
     }
     fields->count = kept;
+    return key_call_close(call);
 }
 
 static void put_header(struct key_call *call, const struct draw *draw, uint64_t count) {
@@ -44,22 +69,26 @@ static void put_header(struct key_call *call, const struct draw *draw, uint64_t 
 }
 
 static const char *run_draw(struct key_call *call, const struct draw *draw) {
-    struct collection *fields = key_call_open(call, draw->type);
+    struct field_list *fields = key_call_open(call, draw->type);
     if (fields == NULL)
         return COMMAND_WRONG_TYPE;
-    if (draw->count < 0 && fields->count > 0) {
+    struct prng *prng = &call->runner->prng;
+    uint32_t total = field_list_count(fields);
+    if (draw->count < 0 && total > 0) {
         put_header(call, draw, (uint64_t)-draw->count);
         for (int64_t i = draw->count; i < 0 && !key_call_reply_is_too_large(call); i++)
-            put_field(call, draw, &fields->items[prng_below(&call->runner->prng, fields->count)]);
+            put_field(call, draw, field_list_at(fields, (uint32_t)prng_below(prng, total)));
         call->runner->steps += call->out->size / 2; /* short fields cost more than their bytes */
         return NULL;
     }
-    uint64_t count = (uint64_t)draw->count < fields->count ? (uint64_t)draw->count : fields->count;
+    uint32_t count = (uint32_t)min_u64((uint64_t)draw->count, total);
+    struct choice choice = {0};
+    choose_distinct(prng, total, count, &choice);
     put_header(call, draw, count);
-    put_distinct(call, draw, fields, count);
+    put_chosen(call, draw, fields, &choice);
     if (key_call_reply_is_too_large(call))
         return CALL_REPLY_TOO_LARGE;
-    return draw->removes && count > 0 ? key_call_close(call) : NULL;
+    return draw->removes && count > 0 ? remove_chosen(call, draw, &choice) : NULL;
 }
 
 static const char *take_count(struct words words, struct draw *draw) {

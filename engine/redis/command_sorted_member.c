@@ -1,6 +1,5 @@
 /* Sorted sets: the commands that name their members. The errors, and the order in which they are
  * found, are those of Redis 7.0. */
-#include "engine/base/arena.h"
 #include "engine/redis/sorted_set.h"
 
 /* --- ZADD and ZINCRBY ------------------------------------------------------------------------- */
@@ -11,7 +10,6 @@ struct adding {
     bool has[ADD_OPTIONS];
     uint32_t first; /* the word of the first score */
     LIST_OF(struct score) scores;
-    struct arena texts;     /* of the new scores, which the members borrow */
     struct bytes last_text; /* empty while the options have held every member back */
     uint32_t added, changed;
 };
@@ -53,9 +51,11 @@ static const char *take_words(struct key_call *call, struct adding *adding) {
     return NULL;
 }
 
-static const char *add_member(struct key_runner *runner, struct adding *adding, struct bytes name,
+static const char *add_member(struct key_call *call, struct adding *adding, struct bytes name,
                               struct score score) {
     enum { STEPS_OF_TEXT = 100 };
+    struct key_runner *runner = call->runner;
+    struct collection *members = field_list_all(&runner->fields);
     const bool *has = adding->has;
     uint32_t rank;
     bool exists = sorted_set_find(runner, name, &rank);
@@ -68,28 +68,28 @@ static const char *add_member(struct key_runner *runner, struct adding *adding, 
         if ((has[ADD_GT] && score.order <= old.order) || (has[ADD_LT] && score.order >= old.order))
             return NULL;
         adding->changed += score.order != old.order;
-        collection_cut(&runner->fields, rank, 1);
+        collection_cut(members, rank, 1);
     }
     adding->added += !exists;
     char text[SCORE_TEXT_SIZE];
-    adding->last_text = arena_copy(&adding->texts, host_score_print(score, text));
+    adding->last_text = key_call_keep(call, host_score_print(score, text));
     struct sorted_bound place = {.has_score = true, .has_name = true, .score = score, .name = name};
-    collection_insert(&runner->fields, sorted_set_rank_of(runner, &place),
+    collection_insert(members, sorted_set_rank_of(runner, &place),
                       (struct collection_field){name, adding->last_text});
-    runner->steps += STEPS_OF_TEXT + runner->fields.count / CALL_FIELDS_MOVED_PER_STEP;
+    runner->steps += STEPS_OF_TEXT + members->count / CALL_FIELDS_MOVED_PER_STEP;
     return NULL;
 }
 
 /* Stops once there are too many, which key_call_close() then refuses. */
 static const char *add_members(struct key_call *call, struct adding *adding) {
-    const struct collection *members = key_call_open(call, VALUE_ZSET);
+    const struct collection *members = key_call_edit(call, VALUE_ZSET);
     if (members == NULL)
         return COMMAND_WRONG_TYPE;
     for (uint32_t i = 0; i < adding->scores.count && members->count <= COLLECTION_FIELDS_MAX; i++) {
         if (!key_runner_charge(call->runner, 0))
             return CALL_TAKES_TOO_LONG;
         struct bytes name = call->words.items[adding->first + 2 * i + 1];
-        const char *error = add_member(call->runner, adding, name, adding->scores.items[i]);
+        const char *error = add_member(call, adding, name, adding->scores.items[i]);
         if (error != NULL)
             return error;
     }
@@ -108,7 +108,6 @@ static const char *add(struct key_call *call, bool increments) {
     if (error == NULL)
         error = add_members(call, &adding);
     LIST_DEINIT(&adding.scores);
-    arena_deinit(&adding.texts);
     return error;
 }
 
@@ -123,7 +122,7 @@ const char *command_zincrby(struct key_call *call) {
 /* --- removing and reading --------------------------------------------------------------------- */
 
 const char *command_zrem(struct key_call *call) {
-    struct collection *members = key_call_open(call, VALUE_ZSET);
+    struct collection *members = key_call_edit(call, VALUE_ZSET);
     if (members == NULL)
         return COMMAND_WRONG_TYPE;
     uint32_t before = members->count, rank;
@@ -138,14 +137,14 @@ const char *command_zrem(struct key_call *call) {
 }
 
 const char *command_zscore(struct key_call *call) {
-    const struct collection *members = key_call_open(call, VALUE_ZSET);
+    struct field_list *members = key_call_open(call, VALUE_ZSET);
     if (members == NULL)
         return COMMAND_WRONG_TYPE;
     for (uint32_t i = 2, rank; i < call->words.count; i++) {
         if (!key_runner_charge(call->runner, 0))
             return CALL_TAKES_TOO_LONG;
         if (sorted_set_find(call->runner, call->words.items[i], &rank))
-            resp_put_double(call->out, call->protocol, members->items[rank].value);
+            resp_put_double(call->out, call->protocol, field_list_at(members, rank)->value);
         else
             resp_put_null(call->out, call->protocol);
     }
@@ -163,7 +162,7 @@ static const char *show_rank(struct key_call *call, bool is_reversed) {
     bool with_score = words.count > 3;
     if (words.count > 4 || (with_score && !command_word_is(words.items[3], "WITHSCORE")))
         return COMMAND_SYNTAX_ERROR;
-    const struct collection *members = key_call_open(call, VALUE_ZSET);
+    struct field_list *members = key_call_open(call, VALUE_ZSET);
     if (members == NULL)
         return COMMAND_WRONG_TYPE;
     uint32_t rank;
@@ -173,9 +172,9 @@ static const char *show_rank(struct key_call *call, bool is_reversed) {
     }
     if (with_score)
         resp_put_array(call->out, 2);
-    resp_put_integer(call->out, is_reversed ? members->count - 1 - rank : rank);
+    resp_put_integer(call->out, is_reversed ? field_list_count(members) - 1 - rank : rank);
     if (with_score)
-        resp_put_double(call->out, call->protocol, members->items[rank].value);
+        resp_put_double(call->out, call->protocol, field_list_at(members, rank)->value);
     return NULL;
 }
 

@@ -24,8 +24,8 @@ static void narrow(struct range *range, int64_t offset, int64_t limit) {
 }
 
 static bool open_whole(struct key_call *call, struct range *range) {
-    const struct collection *members = key_call_open(call, VALUE_ZSET);
-    range->count = members != NULL ? members->count : 0;
+    const struct field_list *members = key_call_open(call, VALUE_ZSET);
+    range->count = members != NULL ? field_list_count(members) : 0;
     return members != NULL;
 }
 
@@ -84,7 +84,7 @@ static void put_range(struct key_call *call, const struct range *range, bool in_
     resp_put_array(call->out, range->with_scores && !in_pairs ? 2 * range->count : range->count);
     for (uint32_t i = 0; i < range->count; i++) {
         uint32_t rank = range->first + (range->is_reversed ? range->count - 1 - i : i);
-        const struct collection_field *member = &call->runner->fields.items[rank];
+        const struct collection_field *member = field_list_at(&call->runner->fields, rank);
         if (in_pairs)
             resp_put_array(call->out, 2);
         resp_put_bulk(call->out, member->name);
@@ -179,7 +179,7 @@ const char *command_zlexcount(struct key_call *call) {
 static const char *cut(struct key_call *call, const struct range *range) {
     if (range->count == 0)
         return NULL;
-    collection_cut(&call->runner->fields, range->first, range->count);
+    collection_cut(key_call_edit(call, VALUE_ZSET), range->first, range->count);
     return key_call_close(call);
 }
 

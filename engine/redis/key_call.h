@@ -30,12 +30,21 @@
     "run `dunlin cluster upgrade`"
 
 enum { CALL_STEPS_OF_DIGIT = 10 }; /* of a fraction, which can have thousands */
-enum { CALL_FIELDS_MOVED_PER_STEP = 16 };
+enum { CALL_STEPS_OF_FIELD = 3, CALL_FIELDS_MOVED_PER_STEP = 16, CALL_COPIED_BYTES_PER_STEP = 64 };
+
+/* How the runner's fields relate to the value of a draft that has a collection. */
+enum fields_phase {
+    FIELDS_CLOSED,
+    FIELDS_OPEN,    /* They are those of the value. */
+    FIELDS_CHANGED, /* They replace the value, which key_call_flush() has yet to encode. */
+};
 
 /* Changes that can still be dropped, by freeing `made`. */
 struct key_draft {
     struct update_run run;
     struct buffer made; /* the last value that a call has made */
+    enum fields_phase fields;
+    uint64_t encoded_bytes_max; /* An encoding of the open fields is no larger. */
 };
 
 struct key_call {
@@ -58,9 +67,13 @@ COMMANDS(COMMAND_IGNORED, COMMAND_IGNORED, COMMAND_IGNORED, COMMAND_IGNORED, DEC
 /* `run` and `made` are what the draft was begun from. */
 void key_draft_commit(struct key_draft *draft, struct update_run *run, struct buffer *made);
 
-/* Empty if the key is absent. Valid until the call changes it. */
+/* Of a string. Empty if the key is absent. Valid until the call changes it. */
 static inline struct bytes key_call_value(const struct key_call *call) {
     return key_state_value(&call->draft->run.state);
+}
+/* The bytes that any command is charged for. A collection is charged by the fields visited. */
+static inline size_t key_call_string_bytes(const struct key_call *call) {
+    return call->draft->run.state.type == VALUE_STRING ? key_call_value(call).size : 0;
 }
 /* Whether the key is absent or has this type. */
 static inline bool key_call_finds(const struct key_call *call, enum value_type type) {
@@ -76,8 +89,14 @@ MUST_USE const char *key_call_store(struct key_call *call, enum value_type type,
                                     struct buffer *value);
 
 /* The key's fields, until the call ends. Null if it has another type. */
-struct collection *key_call_open(struct key_call *call, enum value_type type);
-/* Stores what has become of them. Without any, the key is deleted. */
+struct field_list *key_call_open(struct key_call *call, enum value_type type);
+/* The same for a call that may change them, and then closes them. They may borrow the call's words,
+ * and what key_call_keep() returns. Only an error that refuses the update may follow a change. */
+struct collection *key_call_edit(struct key_call *call, enum value_type type);
+struct bytes key_call_keep(struct key_call *call, struct bytes bytes);
+/* Makes the changed fields the key's value. Without any, the key is deleted. */
 MUST_USE const char *key_call_close(struct key_call *call);
+/* Encodes changed fields. It comes before a draft is copied or committed. */
+void key_call_flush(struct key_call *call);
 
 #endif

@@ -180,14 +180,17 @@ static const char *run_row(struct key_call *call, const struct key_command *row)
     return NULL;
 }
 
-/* Every command goes through its words, the key's value and its reply. */
+/* Every command goes through its words, its reply, and the key's string or some of its fields. */
 static void charge_bytes(struct key_call *call) {
-    enum { STEPS_OF_WORD = 20, COPIED_BYTES_PER_STEP = 64 };
-    uint64_t bytes = key_call_value(call).size + call->out->size;
+    enum { STEPS_OF_WORD = 20 };
+    struct key_runner *runner = call->runner;
+    uint64_t bytes = key_call_string_bytes(call) + call->out->size;
     for (uint32_t i = 0; i < call->words.count; i++)
         bytes += call->words.items[i].size;
-    call->runner->steps +=
-        (uint64_t)STEPS_OF_WORD * call->words.count + bytes / COPIED_BYTES_PER_STEP;
+    runner->steps += (uint64_t)STEPS_OF_WORD * call->words.count +
+                     bytes / CALL_COPIED_BYTES_PER_STEP +
+                     CALL_STEPS_OF_FIELD * runner->fields.visits;
+    runner->fields.visits = 0;
 }
 
 static void finish(struct key_call *call, const char *error) {

@@ -18,7 +18,8 @@ struct answering {
 };
 
 void key_runner_deinit(struct key_runner *runner) {
-    LIST_DEINIT(&runner->fields);
+    field_list_deinit(&runner->fields);
+    arena_deinit(&runner->copies);
     buffer_deinit(&runner->made);
 }
 
@@ -159,6 +160,8 @@ uint64_t key_runner_run(struct key_runner *runner, const struct runner_order *or
     runner->steps = order->request_steps != NULL ? *order->request_steps : 0;
     buffer_put_u8(answers, UPDATE_ANSWERS);
     bool is_whole = answer_all(&answering, order->update, answers);
+    if (is_whole)
+        key_call_flush(&answering.call);
     if (order->request_steps != NULL)
         *order->request_steps = runner->steps;
     LIST_DEINIT(&answering.words);

@@ -21,16 +21,18 @@
 #ifndef DUNLIN_REDIS_KEY_RUNNER_H
 #define DUNLIN_REDIS_KEY_RUNNER_H
 
+#include "engine/base/arena.h"
 #include "engine/base/min_max.h"
 #include "engine/base/prng.h"
-#include "engine/data/object/collection.h"
 #include "engine/data/object/update.h"
+#include "engine/redis/field_list.h"
 #include "engine/redis/script_pace.h"
 #include "engine/redis/words.h"
 
 /* What the node's settings and its clock say. */
 struct runner_terms {
     bool runs_scripts;
+    bool may_index; /* The cluster's version allows collections with an index. */
     uint64_t value_bytes_max, script_steps_max;
     struct instant now;
     struct wall_time wall;
@@ -52,7 +54,8 @@ struct key_runner {
     struct runner_terms terms;
     struct prng prng; /* for SPOP and its kin */
     struct script_pace pace;
-    struct collection fields;  /* of the command at hand */
+    struct field_list fields;  /* of the key at hand */
+    struct arena copies;       /* of the names and values that were added to those */
     struct buffer made;        /* the value that the last change has left */
     uint64_t steps, steps_max; /* the meter of the update at hand */
     uint64_t stored_bytes;     /* of the value that this update has found */

@@ -9,15 +9,15 @@ enum score_form sorted_set_parse(struct key_runner *runner, struct bytes word,
 }
 
 struct score sorted_set_score_at(struct key_runner *runner, uint32_t rank) {
-    CHECK(runner->fields.type == VALUE_ZSET && rank < runner->fields.count);
+    CHECK(runner->fields.collection.type == VALUE_ZSET);
     struct score score;
-    (void)host_score_parse(runner->fields.items[rank].value, &score);
+    (void)host_score_parse(field_list_at(&runner->fields, rank)->value, &score);
     runner->steps += STEPS_OF_STORED_SCORE;
     return score;
 }
 
 bool sorted_set_find(struct key_runner *runner, struct bytes name, uint32_t *rank) {
-    const struct collection *members = &runner->fields;
+    const struct collection *members = field_list_all(&runner->fields);
     uint64_t compared = 0;
     uint32_t i = 0;
     for (; i < members->count && !bytes_equal(members->items[i].name, name); i++)
@@ -32,12 +32,13 @@ static bool lies_before(struct key_runner *runner, uint32_t rank,
     struct score score = bound->has_score ? sorted_set_score_at(runner, rank) : bound->score;
     if (score.order != bound->score.order)
         return score.order < bound->score.order;
-    int order = bound->has_name ? bytes_compare(runner->fields.items[rank].name, bound->name) : 0;
+    struct bytes name = field_list_at(&runner->fields, rank)->name;
+    int order = bound->has_name ? bytes_compare(name, bound->name) : 0;
     return order == 0 ? bound->is_after : order < 0;
 }
 
 uint32_t sorted_set_rank_of(struct key_runner *runner, const struct sorted_bound *bound) {
-    uint32_t low = 0, high = runner->fields.count;
+    uint32_t low = 0, high = field_list_count(&runner->fields);
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;
         if (lies_before(runner, middle, bound))

@@ -2,7 +2,7 @@
  * in the order of their ranks, each with the text of its score as its value. So replies and tools
  * copy scores, and only the few that a binary search visits are converted.
  *
- *     struct collection *members = key_call_open(call, VALUE_ZSET);
+ *     struct collection *members = key_call_edit(call, VALUE_ZSET);
  *     uint32_t rank;
  *     if (sorted_set_find(call->runner, name, &rank))
  *         resp_put_double(call->out, call->protocol, members->items[rank].value);

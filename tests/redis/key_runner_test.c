@@ -20,6 +20,8 @@ enum {
 static struct key_runner runner;
 static struct update_run run;
 static struct buffer update, answers, reply;
+static bool is_old_cluster;
+static uint64_t value_max = VALUE_MAX;
 
 static int tear_down(void **state) {
     (void)state;
@@ -29,6 +31,8 @@ static int tear_down(void **state) {
     buffer_deinit(&reply);
     runner = (struct key_runner){0};
     run = (struct update_run){0};
+    is_old_cluster = false;
+    value_max = VALUE_MAX;
     return 0;
 }
 
@@ -52,7 +56,11 @@ static void add_call(const char *const *texts) {
 }
 
 static uint64_t run_update(uint64_t room) {
-    runner.terms = (struct runner_terms){true, VALUE_MAX, STEPS_MAX, .now = runner.terms.now};
+    runner.terms = (struct runner_terms){.runs_scripts = true,
+                                         .may_index = !is_old_cluster,
+                                         .value_bytes_max = value_max,
+                                         .script_steps_max = STEPS_MAX,
+                                         .now = runner.terms.now};
     if (runner.prng.increment == 0)
         prng_init(&runner.prng, 1, 1);
     buffer_clear(&answers);
@@ -388,6 +396,144 @@ static void the_collector_never_runs(void **state) {
                         ":1\r\n");
 }
 
+/* --- large collections ------------------------------------------------------------------------ */
+
+static void add_numbered(const char *command, uint64_t number, const char *last) {
+    char name[24];
+    (void)snprintf(name, sizeof name, "%u", (unsigned)number);
+    add_call(WORDS(command, "k", name, last));
+}
+
+static void fill_hash(uint32_t fields) {
+    begin_update();
+    for (uint32_t i = 0; i < fields; i++)
+        add_numbered("HSET", i, "v");
+    assert_int_equal(run_update(UINT64_MAX), 0);
+    assert_int_equal(key_runner_refusal(buffer_bytes(&answers)).size, 0);
+}
+
+/* The meter counts each field that is decoded, visited or encoded. */
+static void a_read_decodes_one_block_and_a_transaction_encodes_once(void **state) {
+    (void)state;
+    fill_hash(COLLECTION_FIELDS_MAX);
+    assert_in_range(runner.steps / COLLECTION_FIELDS_MAX, 1, 700);
+    assert_string_equal(ASK("HGET", "k", "4095"), "$1\r\nv\r\n");
+    assert_in_range(runner.steps, 1, 200);
+    assert_string_equal(ASK("HLEN", "k"), ":4096\r\n");
+    assert_in_range(runner.steps, 1, 100);
+}
+
+static void an_index_waits_for_the_version_and_never_exceeds_the_limit(void **state) {
+    (void)state;
+    is_old_cluster = true;
+    fill_hash(200);
+    assert_int_equal(key_state_value(&run.state).data[0], VALUE_HASH);
+    size_t plain_bytes = key_state_value(&run.state).size;
+    is_old_cluster = false;
+    value_max = plain_bytes;
+    assert_string_equal(ASK("HSET", "k", "7", "w"), ":0\r\n");
+    assert_int_equal(key_state_value(&run.state).size, plain_bytes);
+    assert_has(ASK("HSET", "k", "7", "ww"), "larger than limits.value");
+    value_max = VALUE_MAX;
+    assert_string_equal(ASK("HSET", "k", "7", "ww"), ":0\r\n");
+    assert_int_equal(key_state_value(&run.state).data[0], VALUE_HASH | VALUE_HAS_INDEX);
+}
+
+static void a_damaged_index_gets_an_answer(void **state) {
+    (void)state;
+    struct buffer damaged = {0};
+    fill_hash(100);
+    struct buffer whole = {0};
+    buffer_append(&whole, key_state_value(&run.state));
+    for (size_t at = 1; at < 2 * 64; at++) {
+        buffer_clear(&damaged);
+        buffer_append(&damaged,
+                      bytes_slice(buffer_bytes(&whole), 0, at < 64 ? whole.size : at - 63));
+        damaged.data[at % 64 % damaged.size] ^= at < 64 ? 0xff : 0;
+        key_state_set_value(&run.state, buffer_bytes(&damaged));
+        assert_int_equal(ASK("HGET", "k", "50")[0], '$');
+        assert_int_equal(ASK("HGETALL", "k")[0], '*');
+        assert_int_equal(ASK("HSET", "k", "50", "w")[0], ':');
+    }
+    buffer_deinit(&damaged);
+    buffer_deinit(&whole);
+}
+
+static void add_drawn_command(struct prng *prng, enum value_type type) {
+    enum { KINDS = 8, NAMES = 150 };
+    static const char *const COMMANDS_OF[VALUE_TYPES][KINDS][2] = {
+        [VALUE_HASH] = {{"HSET", "1"},
+                        {"HSET", "22"},
+                        {"HSETNX", "3"},
+                        {"HINCRBY", "5"},
+                        {"HDEL"},
+                        {"HGET"},
+                        {"HSTRLEN"},
+                        {"HSCAN"}},
+        [VALUE_SET] = {{"SADD"},
+                       {"SADD", "x"},
+                       {"SADD"},
+                       {"SADD"},
+                       {"SREM"},
+                       {"SISMEMBER"},
+                       {"SMISMEMBER", "7"},
+                       {"SSCAN"}},
+        [VALUE_ZSET] = {{"ZINCRBY", "a"},
+                        {"ZRANGE", "200"},
+                        {"ZCOUNT", "+inf"},
+                        {"ZRANK"},
+                        {"ZREM"},
+                        {"ZSCORE"},
+                        {"ZREMRANGEBYSCORE", "20"},
+                        {"ZSCAN"}}};
+    static const char *const RARE[][6] = {
+        {"DEL", "k"},
+        {"SET", "k", "text"},
+        {"HSCAN", "k", "0", "MATCH", "1*"},
+        {"EVAL", "redis.call('HSET', KEYS[1], 'x', 'kept') return 1", "1", "k"},
+        {"EVAL", "redis.call('HSET', KEYS[1], 'y', 'dropped') error('no')", "1", "k"}};
+    char name[24];
+    uint64_t number = prng_below(prng, NAMES), rare = prng_below(prng, 1500);
+    (void)snprintf(name, sizeof name, "%u", (unsigned)prng_below(prng, NAMES));
+    const char *const *command = COMMANDS_OF[type][prng_below(prng, KINDS)];
+    if (rare < 30)
+        add_call(RARE[rare < 2 ? rare : 2 + rare % 3]);
+    else if (type == VALUE_ZSET && rare % 2 == 0)
+        add_numbered("ZADD", number, name);
+    else
+        add_numbered(command[0], number, command[1]);
+}
+
+static void append_answers(struct buffer *to) {
+    assert_int_equal(run_update(UINT64_MAX), 0);
+    buffer_append(to, bytes_slice(buffer_bytes(&answers), 1, answers.size - 1));
+}
+
+/* One by one and without an index, each command decodes and encodes the whole value. */
+static void commands_answer_alike_alone_and_together_and_with_an_index(void **state) {
+    (void)state;
+    for (uint64_t seed = 0; seed < 30; seed++) {
+        enum value_type type = (enum value_type)(VALUE_HASH + seed % 3);
+        struct buffer all[3] = {{0}};
+        for (uint32_t way = 0; way < 3; way++) {
+            struct prng prng;
+            prng_init(&prng, seed, 1);
+            is_old_cluster = way == 0;
+            run = (struct update_run){0};
+            for (uint32_t i = 0; i < 600;) {
+                begin_update();
+                runner.terms.now = instant_after(runner.terms.now, duration_of_seconds(1));
+                for (uint32_t end = i + (way == 2 ? 100 : 1); i < end; i++)
+                    add_drawn_command(&prng, type);
+                append_answers(&all[way]);
+            }
+            assert_true(bytes_equal(buffer_bytes(&all[0]), buffer_bytes(&all[way])));
+        }
+        for (uint32_t way = 0; way < 3; way++)
+            buffer_deinit(&all[way]);
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_teardown(a_script_that_would_not_end_is_stopped_and_writes_nothing,
@@ -417,6 +563,13 @@ int main(void) {
                                   tear_down),
         cmocka_unit_test_teardown(the_compiler_gets_no_endless_chain_of_jumps, tear_down),
         cmocka_unit_test_teardown(the_collector_never_runs, tear_down),
+        cmocka_unit_test_teardown(a_read_decodes_one_block_and_a_transaction_encodes_once,
+                                  tear_down),
+        cmocka_unit_test_teardown(an_index_waits_for_the_version_and_never_exceeds_the_limit,
+                                  tear_down),
+        cmocka_unit_test_teardown(a_damaged_index_gets_an_answer, tear_down),
+        cmocka_unit_test_teardown(commands_answer_alike_alone_and_together_and_with_an_index,
+                                  tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

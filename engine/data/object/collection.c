@@ -16,30 +16,103 @@ enum value_type value_type_named(struct bytes name) {
     return type;
 }
 
+/* --- decoding --------------------------------------------------------------------------------- */
+
+struct collection_index collection_index_of(struct bytes encoded) {
+    struct reader reader = reader_of(encoded);
+    struct collection_index index = {0};
+    if ((reader_u8(&reader) & VALUE_HAS_INDEX) != 0) {
+        index.count = reader_u16(&reader);
+        index.offsets = reader_take(&reader, collection_blocks(index.count) * sizeof(uint32_t));
+    }
+    if (reader.failed || index.count > COLLECTION_FIELDS_MAX)
+        return (struct collection_index){0};
+    index.fields = reader_take(&reader, reader.left);
+    return index;
+}
+
+static inline struct collection_field take_field(struct reader *reader, enum value_type type) {
+    struct collection_field field = {.name = reader_take(reader, reader_varint(reader))};
+    if (type != VALUE_SET)
+        field.value = reader_take(reader, reader_varint(reader));
+    reader->failed |= type == VALUE_ZSET && field.value.size > SCORE_BYTES_MAX;
+    return reader->failed ? (struct collection_field){0} : field;
+}
+
 void collection_decode(struct collection *collection, enum value_type type, struct bytes encoded) {
     CHECK(value_type_is_collection(type));
     collection->type = type;
     collection->count = 0;
-    struct reader reader = reader_of(encoded);
-    (void)reader_u8(&reader);
+    struct reader reader = reader_of(collection_index_of(encoded).fields);
     while (!reader.failed && reader.left > 0 && collection->count < COLLECTION_FIELDS_MAX) {
-        struct collection_field field = {.name = reader_bytes(&reader)};
-        if (collection_has_values(collection))
-            field.value = reader_bytes(&reader);
-        reader.failed |= type == VALUE_ZSET && field.value.size > SCORE_BYTES_MAX;
+        struct collection_field field = take_field(&reader, type);
         if (!reader.failed)
             *LIST_ADD(collection) = field;
     }
 }
 
+static struct reader reader_of_block(const struct collection_index *index, uint32_t block) {
+    CHECK(block < collection_blocks(index->count));
+    struct reader reader = reader_of(index->fields);
+    (void)reader_take(&reader, load_u32(index->offsets.data + block * sizeof(uint32_t)));
+    return reader;
+}
+
+void collection_decode_block(struct collection *collection, const struct collection_index *index,
+                             uint32_t block) {
+    CHECK(collection->count == index->count);
+    struct reader reader = reader_of_block(index, block);
+    uint32_t first = block * COLLECTION_BLOCK_FIELDS;
+    for (uint32_t i = first; i < index->count && i < first + COLLECTION_BLOCK_FIELDS; i++)
+        collection->items[i] = take_field(&reader, collection->type);
+}
+
+uint32_t collection_block_of(const struct collection_index *index, struct bytes name) {
+    uint32_t low = 0, high = collection_blocks(index->count);
+    while (high - low > 1) {
+        uint32_t middle = low + (high - low) / 2;
+        struct reader reader = reader_of_block(index, middle);
+        if (bytes_compare(reader_bytes(&reader), name) <= 0)
+            low = middle;
+        else
+            high = middle;
+    }
+    return low;
+}
+
+/* --- encoding --------------------------------------------------------------------------------- */
+
+static inline void put_field(const struct collection *collection, uint32_t index,
+                             struct buffer *to) {
+    buffer_put_bytes(to, collection->items[index].name);
+    if (collection_has_values(collection))
+        buffer_put_bytes(to, collection->items[index].value);
+}
+
 void collection_encode(const struct collection *collection, struct buffer *to) {
     buffer_put_u8(to, (uint8_t)collection->type);
+    for (uint32_t i = 0; i < collection->count; i++)
+        put_field(collection, i, to);
+}
+
+void collection_encode_indexed(const struct collection *collection, struct buffer *to) {
+    CHECK(collection->count > 0 && collection->count <= COLLECTION_FIELDS_MAX);
+    buffer_put_u8(to, (uint8_t)(collection->type | VALUE_HAS_INDEX));
+    buffer_put_u16(to, (uint16_t)collection->count);
+    size_t offsets = to->size;
+    for (uint32_t block = 0; block < collection_blocks(collection->count); block++)
+        buffer_put_u32(to, 0);
+    size_t fields = to->size;
     for (uint32_t i = 0; i < collection->count; i++) {
-        buffer_put_bytes(to, collection->items[i].name);
-        if (collection_has_values(collection))
-            buffer_put_bytes(to, collection->items[i].value);
+        if (i % COLLECTION_BLOCK_FIELDS == 0) {
+            store_u32(to->data + offsets, (uint32_t)(to->size - fields));
+            offsets += sizeof(uint32_t);
+        }
+        put_field(collection, i, to);
     }
 }
+
+/* --- changing and finding --------------------------------------------------------------------- */
 
 void collection_insert(struct collection *collection, uint32_t index,
                        struct collection_field field) {

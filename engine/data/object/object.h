@@ -55,6 +55,7 @@ enum {
 
 /* These numbers are stored. */
 enum value_type { VALUE_STRING, VALUE_HASH, VALUE_SET, VALUE_ZSET, VALUE_TYPES };
+enum { VALUE_HAS_INDEX = 0x80 }; /* beside the type, in a collection's first byte */
 
 static inline bool value_type_is_collection(enum value_type type) {
     return type > VALUE_STRING && type < VALUE_TYPES;
@@ -83,8 +84,9 @@ static inline bool sibling_is_plain(const struct sibling *sibling) {
 
 /* The sibling must not be shed. */
 static inline enum value_type sibling_type(const struct sibling *sibling) {
-    return (sibling->flags & SIBLING_COLLECTION) == 0 ? VALUE_STRING
-                                                      : (enum value_type)sibling->value.data[0];
+    return (sibling->flags & SIBLING_COLLECTION) == 0
+               ? VALUE_STRING
+               : (enum value_type)(sibling->value.data[0] & ~VALUE_HAS_INDEX);
 }
 
 /* What is left of its flags when its value is dropped. */
