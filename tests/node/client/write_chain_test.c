@@ -14,10 +14,13 @@ enum { NODES = 4, VALUE_BYTES_MAX = 40000, COMMANDS = 300 };
 static struct small_cluster *cluster;
 static struct buffer heard;
 
+static const char *linearizable;
+
 static void configure(struct node_config *config) {
     static struct keyspace_config keyspace;
     keyspace = keyspace_config_default();
-    assert_true(keyspace_config_read(&keyspace, &(struct keyspace_texts){.linearizable = "true"},
+    assert_true(keyspace_config_read(&keyspace,
+                                     &(struct keyspace_texts){.linearizable = linearizable},
                                      &(struct setting_problem){0}));
     config->keyspaces = &keyspace;
     config->keyspace_count = 1;
@@ -32,7 +35,7 @@ static bool hear(void *context, struct link_id link, struct bytes bytes) {
 }
 
 static int set_up(void **state) {
-    (void)state;
+    linearizable = *state;
     cluster = small_cluster_create(&(struct small_cluster_options){
         .nodes = NODES, .n = 3, .r = 2, .w = 2, .configure = configure});
     small_cluster_start_all(cluster);
@@ -153,7 +156,28 @@ static void what_was_held_back_for_a_client_that_leaves_is_not_written(void **st
     ASSERT_REPLY(cluster, 0, "INCR a", ":3");
 }
 
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+static void increments_of_ordinary_keys_share_their_writes(void **state) {
+    (void)state;
+    (void)send_increments(0, 500);
+    ASSERT_REPLY(cluster, 0, "MGET a b", "[500, 500]");
+    uint64_t writes = 0;
+    for (uint32_t node = 0; node < NODES; node++)
+        writes += small_cluster_figures(cluster, node).writes;
+    assert_in_range(writes, 2, 100);
+}
+
+static void an_increment_takes_no_ballot_for_the_write_beside_it(void **state) {
+    (void)state;
+    struct buffer text = {0};
+    buffer_append(&text, bytes_of_text("SET a 1\r\nINCR a\r\nINCR a\r\nSETNX a 7\r\nINCR a\r\n"));
+    send_text(0, small_cluster_open(cluster, 0, LINK_CLIENT), &text);
+    assert_true(
+        bytes_equal(buffer_bytes(&heard), bytes_of_text("+OK\r\n:2\r\n:3\r\n:0\r\n:4\r\n")));
+    assert_int_equal(small_cluster_figures(cluster, 0).consensus_writes_merged, 2);
+}
+
+#define TEST(name) cmocka_unit_test_prestate_setup_teardown(name, set_up, tear_down, "true")
+#define ORDINARY(name) cmocka_unit_test_prestate_setup_teardown(name, set_up, tear_down, "false")
 
 int main(void) {
     const struct CMUnitTest tests[] = {
@@ -161,6 +185,10 @@ int main(void) {
         TEST(a_pipeline_gets_the_replies_of_single_commands),
         TEST(without_a_majority_each_write_gets_its_error),
         TEST(what_was_held_back_for_a_client_that_leaves_is_not_written),
+        ORDINARY(increments_of_ordinary_keys_share_their_writes),
+        ORDINARY(an_increment_takes_no_ballot_for_the_write_beside_it),
+        ORDINARY(a_pipeline_gets_the_replies_of_single_commands),
+        ORDINARY(without_a_majority_each_write_gets_its_error),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -10,6 +10,7 @@ struct held_write {
     struct buffer key, update;
     uint32_t step_count;
     bool has_calls;
+    bool takes_ballot;
     bool goes_alone;
 };
 
@@ -57,17 +58,21 @@ void write_chain_hold(struct session *session, uint64_t sequence,
     held->operation.key = buffer_bytes(&held->key);
     held->operation.value = buffer_bytes(&held->update);
     examine_steps(held);
+    struct update_summary summary;
+    held->takes_ballot = node_weaker_keyspace_of(session->node, operation->key)->linearizable ||
+                         (update_summarize(held->operation.value, &summary) && summary.may_replace);
 }
 
 /* --- submitting ------------------------------------------------------------------------------- */
 
 /* Beside calls, each step's answer has only as much of the state as that step needs. A write of
- * several steps that has no calls of its own expects one state for all of them. */
+ * several steps that has no calls of its own expects one state for all of them. A ballot needs a
+ * majority, which must not be asked of a write that needs none by itself. */
 static uint32_t count_sharers(const struct session *session, const struct chain_link *link) {
     struct bytes key = link->held->operation.key;
     if (!session_has_ballots(session, key))
         return 1;
-    bool has_calls = false, needs_one_state = false;
+    bool takes_ballot = link->held->takes_ballot, has_calls = false, needs_one_state = false;
     size_t bytes = 0;
     for (uint32_t count = 1;; count++, link = link_of(session, link->next)) {
         const struct held_write *held = link->held;
@@ -75,7 +80,7 @@ static uint32_t count_sharers(const struct session *session, const struct chain_
         needs_one_state |= !held->has_calls && held->step_count > 1;
         bytes += held->update.size;
         if (held->goes_alone || (has_calls && needs_one_state) || bytes > SHARED_BYTES_MAX ||
-            !bytes_equal(held->operation.key, key))
+            held->takes_ballot != takes_ballot || !bytes_equal(held->operation.key, key))
             return count > 1 ? count - 1 : 1;
         if (count == SHARERS_MAX || link->next == 0)
             return count;

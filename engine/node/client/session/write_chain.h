@@ -1,5 +1,4 @@
-/* write_chain: lets the pipelined writes of one key share a round of consensus, if each would
- * take one.
+/* write_chain: lets the pipelined updates of one key share a round between the nodes.
  *
  *     [INCR a] <-- [INCR a] <-- [SET a]        [INCR b] <-- [INCR b]
  *     under way    held back                   under way    held back
