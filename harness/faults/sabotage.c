@@ -24,6 +24,7 @@ static bool change(enum sabotage sabotage, struct peer_message *message, uint8_t
         if (message->kind != PEER_READ_REPLY)
             return false;
         message->payload = (struct bytes){0};
+        message->held = message->digest != 0 ? 0 : message->held;
         message->digest = 0;
         return true;
     case SABOTAGE_NEVER_DURABLE:

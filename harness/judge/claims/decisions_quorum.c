@@ -226,9 +226,12 @@ static struct node_set shown_to_hold(const struct matter *matter, struct bytes e
     const struct object *object = &matter->decisions->object;
     const struct copy *own = ledger_copy(&claims->ledger, matter->key, matter->node, AS_DATA);
     struct node_set holders = senders(matter, PEER_WRITE_REPLY);
-    uint64_t digest = hash64(encoded);
+    struct buffer key = {0};
+    history_full_key(claims->history, matter->key, &key);
+    uint64_t hash = hash64(encoded), digest = object_digest(object, buffer_bytes(&key));
+    buffer_deinit(&key);
     for (const struct answer *answer = answers_to(matter); answer != NULL; answer = answer->next) {
-        if (answer->digest == digest)
+        if (answer->digest == hash || (answer->digest == digest && digest != 0))
             node_set_add(&holders, answer->from);
     }
     node_set_add(&holders, matter->node);

@@ -62,8 +62,9 @@ static void take_vote(struct wiretap *tap, struct answer *answer, struct bytes p
 static void take(struct wiretap *tap, struct tapped_link *link, const struct peer_message *message,
                  struct instant now) {
     struct bytes payload = message->payload;
+    bool has_digest = message->kind == PEER_READ_REPLY && message->digest != 0;
     struct answer answer = {
-        .from = link->peer, .kind = message->kind, .is_empty = payload.size == 0};
+        .from = link->peer, .kind = message->kind, .is_empty = payload.size == 0 && !has_digest};
     bool is_welcome = message->kind == PEER_WELCOME && message->status == PEER_OK;
     if (is_welcome || message->kind == PEER_FLOOR)
         *LIST_ADD(&tap->greetings) =
@@ -77,7 +78,7 @@ static void take(struct wiretap *tap, struct tapped_link *link, const struct pee
             payload, 0,
             payload.size < KEY_RANGE_PARTITIONS_MAX ? payload.size : KEY_RANGE_PARTITIONS_MAX);
     if (message->kind == PEER_READ_REPLY && message->status == PEER_OK)
-        answer.digest = hash64(payload);
+        answer.digest = has_digest ? message->held : hash64(payload);
     if (message->kind == PEER_HINT_COUNT_REPLY)
         node_set_add(&tap->counted, link->peer);
     else if (message->kind == PEER_WELCOME)

@@ -26,8 +26,9 @@ struct answer {
     const struct answer *next; /* to the same request */
     uint32_t from;
     enum peer_message_kind kind;
-    bool is_empty;        /* of a read: the sender has nothing of the key */
-    uint64_t digest;      /* of a read: the object's digest, if it is in the sender's log; else 0 */
+    bool is_empty; /* of a read: the sender has nothing of the key */
+    uint64_t
+        digest; /* of a read: the object's hash or digest; 0 unless it is in the sender's log */
     struct bytes payload; /* of a vote; of a list, its beginning */
 };
 
