@@ -304,6 +304,8 @@
     X(READ_QUORUM_LOCAL, "a read is answered in a keyspace with r: local")                         \
     X(READ_QUORUM_EACH, "a read is answered in a keyspace with r: each")                           \
     X(READ_FROM_FORMER_REPLICA, "a former replica answers a read, and does not count")             \
+    X(READ_DIGEST_AGREES, "a replica's digest spares sending its large object")                    \
+    X(READ_DIGEST_DIFFERS, "a replica's digest differs, and its large object is fetched")          \
     X(READ_NEEDS_MORE_ROOM, "an object is larger than its read has reserved")                      \
     X(READ_HEDGED, "a read has no quorum within hedge_after")                                      \
     X(READ_UNAVAILABLE, "a read is refused, because too few replicas are reachable")               \

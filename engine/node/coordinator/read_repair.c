@@ -91,6 +91,12 @@ static enum read_merged merge_differing(struct node *node, struct request *reque
     return is_taken ? READ_IS_MERGED : READ_IS_REFUSED;
 }
 
+/* An equal digest is answered with the merged object itself, which need not be compared. */
+static bool is_merged_object(const struct request *request, struct bytes payload) {
+    return (payload.size > 0 && payload.data == request->object.data) ||
+           bytes_equal(buffer_bytes(&request->object), payload);
+}
+
 /* Objects have one encoding each, so equal bytes are equal objects; most answers need no
  * decoding. */
 enum read_merged read_merge(struct node *node, struct request *request, struct round_slot *slot,
@@ -103,7 +109,7 @@ enum read_merged read_merge(struct node *node, struct request *request, struct r
         return take_first(request, slot, payload) ? READ_IS_MERGED : READ_IS_REFUSED;
     }
     enum read_merged merged = READ_IS_MERGED;
-    if (bytes_equal(buffer_bytes(&request->object), payload))
+    if (is_merged_object(request, payload))
         slot->read.revision = request->round.revision;
     else
         merged = merge_differing(node, request, slot, payload, known);

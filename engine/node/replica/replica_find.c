@@ -133,3 +133,8 @@ bool replica_decode(struct bytes stored, struct object *object) {
     object_clear(object);
     return stored.size == 0 || object_decode(stored, object);
 }
+
+uint64_t replica_digest(struct bytes key, struct bytes stored) {
+    struct object object;
+    return replica_decode(stored, &object) ? object_digest(&object, key) : 0;
+}

@@ -129,7 +129,9 @@ static void a_pipeline_gets_the_replies_of_single_commands(void **state) {
         buffer_deinit(&single);
         buffer_deinit(&pipelined);
     }
-    assert_true(small_cluster_figures(cluster, 0).consensus_writes_merged > COMMANDS);
+    /* On ordinary keys a plain SET or DEL goes alone, and so ends a chain. */
+    uint64_t least = strcmp(linearizable, "true") == 0 ? COMMANDS : COMMANDS / 4;
+    assert_true(small_cluster_figures(cluster, 0).consensus_writes_merged > least);
 }
 
 static void without_a_majority_each_write_gets_its_error(void **state) {

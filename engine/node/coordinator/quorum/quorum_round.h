@@ -45,6 +45,7 @@ struct read_slot {
     uint16_t repair_revision; /* which was last sent to it */
     uint8_t repairs_under_way;
     bool any_size : 1;    /* The member was asked for a large object too. */
+    bool differs : 1;     /* Its digest was not that of the merged object. */
     bool verifies : 1;    /* The member was asked to verify its leaf. */
     bool is_unlogged : 1; /* What the member holds would not outlive its process. */
     /* A next owner that cannot answer yet, while the partition moves. A repair that it is given
