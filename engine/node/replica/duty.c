@@ -102,6 +102,11 @@ enum replica_obstacle replica_obstacle(const struct node *node, enum replica_dut
     CHECK_UNREACHABLE("each duty has its rule");
 }
 
+bool replica_copy_is_ready(const struct node *node, uint16_t partition) {
+    return trust_is_in_sync(&node->replica->trust, partition) &&
+           !loss_checks_log_in(node, partition);
+}
+
 bool replica_may_vote(const struct node *node, const struct placement *place, struct bytes key) {
     enum replica_obstacle obstacle = to_vote(node, place->partition, place->keyspace);
     return obstacle == OBSTACLE_NONE ||

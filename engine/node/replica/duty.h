@@ -42,5 +42,7 @@ static inline bool replica_may(const struct node *node, enum replica_duty duty, 
 
 /* DUTY_VOTE for one key, which may lie outside the damaged range. */
 bool replica_may_vote(const struct node *node, const struct placement *place, struct bytes key);
+/* Whether `status` may count on this node's copy of the partition, for reads and for votes. */
+bool replica_copy_is_ready(const struct node *node, uint16_t partition);
 
 #endif

@@ -32,7 +32,7 @@ bool node_copy(const struct node *node, uint16_t partition, uint32_t key_class,
     uint32_t tree = key_class << TREE_PARTITION_BITS | partition;
     if (node->classes[key_class].before == 0 || !tree_has_owner(node, tree, node->self))
         return false;
-    *copy = (struct node_copy){.is_held = trust_is_in_sync(replica_trust(node), partition),
+    *copy = (struct node_copy){.is_held = replica_copy_is_ready(node, partition),
                                .is_counted = !recount_is_due(node, partition),
                                .digest = merkle_root(tree_leaves(node, tree))};
     return true;

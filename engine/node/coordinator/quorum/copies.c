@@ -181,10 +181,8 @@ void copies_describe_holes(struct copies *copies, uint32_t place, const struct n
 void copies_describe_node(struct copies *copies, uint32_t place, const struct node *node) {
     copies->members[place].has_disk = true;
     copies->members[place].lacks_floor = !node->identity.is_valid;
-    for (uint32_t i = 0; i < copies->ring.partition_count; i++) {
-        bool answers = trust_is_in_sync(replica_trust(node), (uint16_t)i) &&
-                       !loss_lacks_unsynced_in(node, (uint16_t)i);
-        *copies_lack(copies, i, place) = answers ? 0 : COPY_NOT_HELD;
-    }
+    for (uint32_t i = 0; i < copies->ring.partition_count; i++)
+        *copies_lack(copies, i, place) =
+            replica_copy_is_ready(node, (uint16_t)i) ? 0 : COPY_NOT_HELD;
     copies_describe_holes(copies, place, node, node->self);
 }

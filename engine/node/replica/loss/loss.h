@@ -138,6 +138,8 @@ bool loss_covers_key(const struct node *node, const struct placement *place, str
 bool loss_has_hole(const struct node *node, const struct placement *place, uint32_t member);
 /* Whether most replicas of the key have a hole there, so that no ballot succeeds. */
 bool loss_stops_key(const struct node *node, const struct placement *place);
+/* Whether the node casts no vote there until it has compared with a replica that is up. */
+bool loss_checks_log_in(const struct node *node, uint16_t partition);
 /* These four are for duty.h. */
 bool loss_lacks_unsynced_in(const struct node *node, uint16_t partition);
 bool loss_may_be_outdated(const struct node *node, uint16_t partition,

@@ -48,6 +48,10 @@ static bool awaits_replica_that_is_up(const struct node *node, uint16_t partitio
     return false;
 }
 
+bool loss_checks_log_in(const struct node *node, uint16_t partition) {
+    return loss_doubts_log_in(node, partition) && awaits_replica_that_is_up(node, partition);
+}
+
 bool loss_doubts_log_in(const struct node *node, uint16_t partition) {
     const struct trust *trust = &node->replica->trust;
     return node->replica->loss.doubts_log && trust_must_sync(trust, partition) &&
