@@ -9,6 +9,7 @@ enum {
     MEASURED_ROUNDS = 10,
     USUAL_SECONDS = 30,
     LATE_TIMERS_ONE_IN = 8,
+    FEW_REQUESTS = 10,       /* The slowest of so few is often slow by chance. */
     CREDIT_MILLISECONDS = 5, /* Work that began late, or had a pause, may catch up so much. */
 };
 static const uint64_t RATE_MAX = UINT64_C(16) << 30;
@@ -48,12 +49,16 @@ static void measure_usual(struct bulk_rate *rate, struct instant now) {
     rate->calm_tail = (struct bulk_mean){0};
 }
 
-static bool is_late(const struct bulk_rate *rate) {
+static bool judge_round(struct bulk_rate *rate, struct instant now) {
     if (rate->round.tail.count == 0)
-        return rate->round.late_timers > 1 + rate->round.timers / LATE_TIMERS_ONE_IN;
+        return instant_reached(now, rate->has_clients_until) &&
+               rate->round.late_timers > 1 + rate->round.timers / LATE_TIMERS_ONE_IN;
     uint64_t allowed = max_u64(2 * rate->usual.nanoseconds,
                                duration_of_microseconds(BULK_LATE_MICROSECONDS).nanoseconds);
-    return mean_of(rate->round.tail).nanoseconds > allowed;
+    bool is_certain = rate->was_slow || rate->round.all_requests > FEW_REQUESTS;
+    rate->was_slow = mean_of(rate->round.tail).nanoseconds > allowed;
+    rate->has_clients_until = instant_after(now, duration_of_seconds(1));
+    return rate->was_slow && is_certain;
 }
 
 /* Bytes a second of the busiest work. Work that still waits for its turn has used the rate. */
@@ -69,12 +74,23 @@ static uint64_t rate_used(const struct bulk_rate *rate, struct instant now) {
     return min_u64(used, bulk_rate_now(rate));
 }
 
+/* Source: the slow start of Jacobson, "Congestion avoidance and control", 1988. */
+static uint64_t next_rate(struct bulk_rate *rate, bool is_late, uint64_t used) {
+    uint64_t present = bulk_rate_now(rate);
+    if (used == 0)
+        rate->threshold = 0;
+    else if (is_late && present > BULK_RATE_MIN)
+        rate->threshold = min_u64(present - present / 4, used);
+    if (is_late)
+        return min_u64(present - present / 4, used);
+    uint64_t doubled = rate->threshold == 0 ? 2 * present : min_u64(2 * present, rate->threshold);
+    return min_u64(max_u64(doubled, present + present / 8), 2 * used);
+}
+
 __attribute__((cold)) static void end_round(struct bulk_rate *rate, struct instant now) {
     end_batch(&rate->round);
     measure_usual(rate, now);
-    uint64_t present = bulk_rate_now(rate), used = rate_used(rate, now);
-    uint64_t next = is_late(rate) ? min_u64(present - present / 4, used)
-                                  : min_u64(present + present / 8, 2 * used);
+    uint64_t next = next_rate(rate, judge_round(rate, now), rate_used(rate, now));
     if (instant_reached(now, rate->usual_expires))
         next = 0;
     rate->above_least = min_u64(max_u64(next, BULK_RATE_MIN), RATE_MAX) - BULK_RATE_MIN;
@@ -90,6 +106,7 @@ static inline void pass_time(struct bulk_rate *rate, struct instant now) {
 void bulk_rate_note_request(struct bulk_rate *rate, struct duration took, struct instant now) {
     pass_time(rate, now);
     rate->round.slowest.nanoseconds = max_u64(rate->round.slowest.nanoseconds, took.nanoseconds);
+    rate->round.all_requests++;
     if (++rate->round.requests == BULK_BATCH_REQUESTS)
         end_batch(&rate->round);
 }

@@ -4,11 +4,14 @@
  * requests, which is about their 99th percentile. The *usual* tail is that near the least rate.
  *
  *     in a round                                   the rate
- *     the tail is more than twice the usual one    falls by a quarter
+ *     the tail is more than twice the usual one    falls by a quarter; with only a few requests, if
+ *                                                  that was so in the last round with some too
  *     no client asks, and timers are often late    falls too: the requests of peers, which the node
  *                                                  cannot time, were late as well
- *     neither                                      rises by an eighth, to twice what is used
- *     the usual tail is 30 seconds old             stays the least until that is measured again
+ *     neither                                      doubles until it first falls, and then rises by
+ *                                                  an eighth; at most to twice what is used
+ *     the usual tail is 30 seconds old             stays the least until that is measured again, and
+ *                                                  then doubles back to where it was
  *
  * Each kind of work has the whole rate, so a backup cannot hold a refill below its least rate.
  *
@@ -41,6 +44,7 @@ struct bulk_round {
     struct instant began, ends;
     uint64_t bytes[BULK_KINDS];
     uint32_t timers, late_timers;
+    uint32_t all_requests;
     uint32_t requests;       /* in the present batch */
     struct duration slowest; /* of those requests */
     struct bulk_mean tail;   /* of the earlier batches */
@@ -51,6 +55,9 @@ struct bulk_rate {
     uint64_t above_least;           /* bytes a second */
     struct instant due[BULK_KINDS]; /* when that work may go on */
     struct bulk_round round;
+    uint64_t threshold; /* The rate doubles up to this. 0: it has not fallen yet */
+    struct instant has_clients_until;
+    bool was_slow;         /* the tail of the last round that had requests */
     struct duration usual; /* 0: no request has been timed */
     struct instant usual_expires;
     uint32_t calm_rounds; /* in a row near the least rate */

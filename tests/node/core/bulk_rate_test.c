@@ -17,6 +17,7 @@ struct machine {
     uint64_t bears_mib;
     uint64_t usual_microseconds; /* 0: no client asks this node */
     bool has_late_timers, has_noise, rests;
+    bool is_trickle; /* five requests a second, one of which is slow by chance */
 };
 
 struct outcome {
@@ -32,7 +33,8 @@ static struct outcome run_for(struct machine *machine, uint64_t seconds) {
         late += is_late;
         uint64_t took = machine->usual_microseconds * (is_late ? 3 : 1);
         took *= machine->has_noise && tick / 100 % 3 != 0 ? 5 : 1;
-        if (took > 0)
+        took *= machine->is_trickle && tick % 1000 == 400 ? 3 : 1;
+        if (took > 0 && (!machine->is_trickle || tick % 200 == 0))
             bulk_rate_note_request(rate, duration_of_microseconds(took), machine->now);
         bulk_rate_note_timer(rate,
                              duration_of_milliseconds(is_late && machine->has_late_timers ? 2 : 0),
@@ -98,6 +100,25 @@ static void the_latency_of_a_fault_stops_being_the_usual_one(void **state) {
     assert_in_range(run_for(&machine, 20).mib_per_second, 70, 100);
 }
 
+static void a_trickle_of_requests_leaves_work_its_speed_unless_it_suffers(void **state) {
+    (void)state;
+    struct machine machine = {
+        .bears_mib = 400, .usual_microseconds = 500, .is_trickle = true, .rests = true};
+    (void)run_for(&machine, 5);
+    machine.rests = false;
+    assert_in_range(run_for(&machine, 1).mib_per_second, 200, 4000);
+    assert_in_range(run_for(&machine, 20).mib_per_second, 280, 1000);
+}
+
+static void the_rate_returns_soon_after_the_usual_tail_is_measured(void **state) {
+    (void)state;
+    struct machine machine = {.bears_mib = 1000, .usual_microseconds = 500};
+    (void)run_for(&machine, 32);
+    assert_int_equal(bulk_rate_now(&machine.rate), BULK_RATE_MIN);
+    (void)run_for(&machine, 2);
+    assert_in_range(run_for(&machine, 1).mib_per_second, 700, 1000);
+}
+
 static void one_kind_of_work_does_not_delay_another(void **state) {
     (void)state;
     struct bulk_rate rate = {0};
@@ -115,6 +136,8 @@ int main(void) {
         cmocka_unit_test(the_rate_does_not_yield_for_a_tail_that_the_least_rate_causes_too),
         cmocka_unit_test(a_rate_that_is_not_used_is_not_kept),
         cmocka_unit_test(the_latency_of_a_fault_stops_being_the_usual_one),
+        cmocka_unit_test(a_trickle_of_requests_leaves_work_its_speed_unless_it_suffers),
+        cmocka_unit_test(the_rate_returns_soon_after_the_usual_tail_is_measured),
         cmocka_unit_test(one_kind_of_work_does_not_delay_another),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
