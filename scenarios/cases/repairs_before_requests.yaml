@@ -4,8 +4,8 @@
 # meanwhile. They are steady and not written out, so that some come behind a repair whenever the
 # repairs begin.
 # proof: engine/node/core/scheduler_rate.c
-# - scheduler->config.repair_rate > 0 && !scheduler_is_idle(scheduler)
-# + false
+# - : scheduler->config.repair_rate > 0;
+# + : false;
 name: repairs_before_requests
 duration: 1400ms
 cluster: {nodes: 3, limits: {repair_rate: 1MiB}, keyspace: {dw: 0}}

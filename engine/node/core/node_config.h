@@ -135,8 +135,8 @@ enum { NODE_KEY_BYTES_MAX = 32768 };
     X(limits, set_aside, SETTING_SIZE(0, UINT64_MAX), set_aside_bytes_max, "256MiB",               \
       "space for values that are [set aside](../disks.md#values-set-aside). 0: none is kept")      \
     X(limits, repair_rate, SETTING_SIZE_OR_AUTO, repair_rate, "auto",                              \
-      "bytes a second that the node sends and asks for to bring nodes up to date, while it "       \
-      "answers requests: see [Streaming rate](../topology.md#streaming-rate). auto: as many as "   \
+      "bytes a second that the node sends and asks for to bring nodes up to date: see "            \
+      "[Streaming rate](../topology.md#streaming-rate). auto: as many as "                         \
       "the clients' latency allows. 0: no limit")
 
 struct general_texts {

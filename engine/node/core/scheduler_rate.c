@@ -6,8 +6,8 @@
  *                                    |   the node is idle
  *
  * By default, repairs have the rate of all bulk work (bulk_rate.h). With a `limits.repair_rate`,
- * they keep between that and a quarter of it, and go slower while the machine is busy: a piece that
- * comes late would have made a request late, too. */
+ * they keep to that on an idle node too. Beside requests they slow down to a quarter of it while the
+ * machine is busy: a piece that comes late would have made a request late, too. */
 #include "engine/base/min_max.h"
 #include "engine/node/core/repair_rate.h"
 #include "engine/node/core/scheduler.h"
@@ -19,12 +19,14 @@ enum {
     QUEUED_PIECES = 3,        /* beyond those that the way to the peer holds */
 };
 
-static bool is_limited(const struct scheduler *scheduler) {
-    return scheduler->config.repair_rate > 0 && !scheduler_is_idle(scheduler);
-}
-
 static bool is_automatic(const struct scheduler *scheduler) {
     return scheduler->config.repair_rate == SETTING_AUTO;
+}
+
+/* A rate that the operator has set may spare a shared link, so it holds without requests too. */
+static bool is_limited(const struct scheduler *scheduler) {
+    return is_automatic(scheduler) ? !scheduler_is_idle(scheduler)
+                                   : scheduler->config.repair_rate > 0;
 }
 
 bool scheduler_is_paced(const struct scheduler *scheduler, enum task_group group) {
@@ -42,6 +44,8 @@ void scheduler_note_bulk(struct scheduler *scheduler, enum bulk_work work, uint6
 
 static uint64_t rate_now(const struct scheduler *scheduler) {
     uint64_t most = scheduler->config.repair_rate, least = repair_rate_least(most);
+    if (scheduler_is_idle(scheduler))
+        return most;
     return scheduler->rate > most ? most : scheduler->rate < least ? least : scheduler->rate;
 }
 
@@ -55,7 +59,7 @@ void scheduler_adapt_rate(struct scheduler *scheduler, struct instant due, struc
         if (has_waited_for(scheduler->bulk.due[work], due))
             bulk_rate_note_timer(&scheduler->bulk, late, scheduler->now);
     }
-    if (!is_limited(scheduler) || is_automatic(scheduler) ||
+    if (!is_limited(scheduler) || is_automatic(scheduler) || scheduler_is_idle(scheduler) ||
         !has_waited_for(scheduler->piece_due, due))
         return;
     uint64_t rate = rate_now(scheduler);
