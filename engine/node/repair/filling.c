@@ -61,9 +61,10 @@ struct filling_progress filling_progress(const struct node *node) {
         return (struct filling_progress){.percent = 100};
     uint64_t left = filling->partitions == 0 ? 0 : count_to_come(node);
     if (left >= filling->partitions)
-        return (struct filling_progress){0};
+        return (struct filling_progress){.partitions_left = left};
     uint64_t done = filling->partitions - left;
     uint64_t milliseconds = duration_between(filling->began, node->now).nanoseconds / 1000000;
     return (struct filling_progress){.percent = 100 * done / filling->partitions,
+                                     .partitions_left = left,
                                      .seconds_left = (milliseconds * left / done + 999) / 1000};
 }

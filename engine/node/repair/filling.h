@@ -22,6 +22,7 @@ struct filling {
 
 struct filling_progress {
     uint64_t percent;
+    uint64_t partitions_left; /* whose keys have yet to come */
     uint64_t seconds_left; /* at the speed so far; 0: not known */
 };
 

@@ -213,6 +213,7 @@ groups:
           dunlin_partitions_not_in_sync > 0
           and dunlin_partitions_not_in_sync >= dunlin_partitions_not_in_sync offset 30m
           and dunlin_partitions_not_in_sync offset 30m > 0
+          unless dunlin_partitions_to_stream < dunlin_partitions_to_stream offset 30m
         for: 15m
         labels: {severity: warning}
         annotations:

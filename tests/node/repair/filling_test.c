@@ -50,6 +50,7 @@ static void progress_follows_the_keys_and_foretells_the_end(void **state) {
     struct small_cluster *cluster = create_full();
     small_cluster_crash(cluster, 2, LOSE_DISK);
     small_cluster_start(cluster, 2);
+    int64_t partitions = node_configuration(small_cluster_node(cluster, 2))->partition_count;
     uint64_t seconds = 0, foretold = 0, percent = 0;
     while (percent < 100) {
         assert_in_range(++seconds, 1, SECONDS_MAX);
@@ -57,11 +58,23 @@ static void progress_follows_the_keys_and_foretells_the_end(void **state) {
         percent = told(cluster, "filled_percent:");
         int64_t has = 100 * (int64_t)told(cluster, "keys_held:") / KEYS;
         assert_in_range(llabs(has - (int64_t)percent), 0, 6);
+        int64_t to_stream = (int64_t)told(cluster, "partitions_to_stream:");
+        assert_in_range(llabs(100 - 100 * to_stream / partitions - has), 0, 7);
         if (foretold == 0 && percent >= 40)
             foretold = seconds + told(cluster, "filled_in_seconds:");
     }
     assert_in_range(seconds, 20, SECONDS_MAX);
     assert_in_range(foretold, seconds * 3 / 4, seconds * 5 / 4);
+    small_cluster_destroy(cluster);
+}
+
+static void a_rate_that_is_set_holds_without_clients(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create_full();
+    small_cluster_crash(cluster, 2, LOSE_DISK);
+    small_cluster_start(cluster, 2);
+    small_cluster_run(cluster, duration_of_seconds(10));
+    assert_in_range(told(cluster, "filled_percent:"), 10, 60);
     small_cluster_destroy(cluster);
 }
 
@@ -84,6 +97,7 @@ static void the_schedulers_of_all_replicas_give_way_until_requests_cease(void **
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(progress_follows_the_keys_and_foretells_the_end),
+        cmocka_unit_test(a_rate_that_is_set_holds_without_clients),
         cmocka_unit_test(the_schedulers_of_all_replicas_give_way_until_requests_cease),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -119,7 +119,7 @@ HEALTHY = {
     "dunlin_partitions_with_losses": "0", "dunlin_blocks_bad": "0",
     "dunlin_tree_mismatches_total": "2", "dunlin_checkpoints": "3",
     "dunlin_hint_bytes": "79", "dunlin_hint_limit_bytes": "100",
-    "dunlin_partitions_not_in_sync": "1000-1",
+    "dunlin_partitions_not_in_sync": "1000-1", "dunlin_partitions_to_stream": "5",
     "dunlin_tombstones": "0", "dunlin_tombstone_gc_age_seconds": "90000",
     "dunlin_expiry_lag_seconds": "1800", "dunlin_disk_lasts_seconds": "86400",
     "dunlin_clock_wrong": "0", "dunlin_settings_differ": "0", "dunlin_reload_failed": "0",
@@ -187,7 +187,8 @@ class Prometheus(WatchedTest):
     def test_each_alert_fires_alone_and_none_on_a_healthy_node(self):
         self.promtool("check", "rules", "--lint-fatal", ALERTS)
         self.assertEqual({alert for alert, _ in CASES}, {rule["alert"] for rule in read_rules()})
-        tests = [promtool_case(*case) for case in [(None, {}), *CASES]]
+        refill = {"dunlin_partitions_not_in_sync": "1024", "dunlin_partitions_to_stream": "1000-1"}
+        tests = [promtool_case(*case) for case in [(None, {}), (None, refill), *CASES]]
         self.promtool("test", "rules",
                       self.write("tests.yaml", {"rule_files": [ALERTS], "tests": tests}))
 

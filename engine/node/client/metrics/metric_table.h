@@ -191,6 +191,9 @@
       "Partitions that need anti-entropy before keyspaces can change.")                            \
     X("filled_percent", "", NUMBER(filling_progress(from->engine).percent),                        \
       "Progress of streaming to this node.")                                                       \
+    X("partitions_to_stream", "dunlin_partitions_to_stream",                                       \
+      NUMBER(filling_progress(from->engine).partitions_left),                                      \
+      "Partitions whose keys have yet to be streamed to this node.")                               \
     X("filled_in_seconds", "dunlin_streaming_left_seconds",                                        \
       NUMBER(filling_progress(from->engine).seconds_left),                                         \
       "Estimated time until streaming to this node ends.")                                         \
