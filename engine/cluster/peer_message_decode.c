@@ -153,6 +153,20 @@ enum peer_frame_status peer_message_decode(struct bytes from, size_t *used,
     return PEER_FRAME_OK;
 }
 
+bool peer_message_peek_key(struct reader *from, struct bytes *key) {
+    if (from->left <= KIND_AT)
+        return false;
+    uint8_t kind = from->data[KIND_AT] & PEER_KIND_MASK;
+    size_t size = load_u32(from->data + SIZE_AT);
+    struct bytes frame = reader_take(from, PEER_PREFIX_SIZE + size);
+    if (from->failed || (kind != PEER_WRITE && kind != PEER_READ && kind != PEER_PUT))
+        return false;
+    struct peer_message message = {.kind = (enum peer_message_kind)kind};
+    bool is_decoded = DECODERS[kind](bytes_slice(frame, PEER_PREFIX_SIZE, size), &message);
+    *key = message.key;
+    return is_decoded;
+}
+
 bool peer_message_may_be(struct bytes from, enum peer_message_kind kind) {
     return from.size <= KIND_AT || (from.data[KIND_AT] & PEER_KIND_MASK) == (uint8_t)kind;
 }

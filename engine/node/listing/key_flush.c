@@ -10,6 +10,7 @@
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica.h"
 #include "engine/redis/glob.h"
+#include "engine/store/store_prefetch.h"
 
 enum {
     PAGE_KEYS = 1000,
@@ -39,6 +40,7 @@ struct key_flush {
     struct reader unsent;
     struct buffer failed; /* These keys are left for the next try. */
     uint32_t under_way, tries;
+    uint32_t prefetched; /* of the unsent keys */
     uint64_t deleted;
     bool is_submitting, may_have_written, leaves_keys;
     enum operation_status failure; /* of this try */
@@ -205,10 +207,28 @@ static void take_page(struct node *node, struct key_flush *flush, const struct k
     buffer_append(&flush->next_page.key, page->next_key);
 }
 
+static void prefetch_unsent(struct node *node, struct key_flush *flush) {
+    struct reader rest = flush->unsent;
+    struct bytes names[STORE_PREFETCH_MAX];
+    uint8_t database = 0;
+    uint32_t count = 0;
+    while (count < STORE_PREFETCH_MAX && rest.left > 0) {
+        struct key_name key = full_key_split(take_flushed(&rest).key);
+        database = count == 0 ? key.database : database;
+        names[count++] = key.name;
+    }
+    flush->prefetched = count;
+    if (node->phase == NODE_SERVING && store_gains_by_prefetch(node->store))
+        node_prefetch_keys(node, database, names, count);
+}
+
 static void delete_keys(struct node *node, struct key_flush *flush) {
     uint32_t most = min_u32(UNDER_WAY_MAX, node->config.requests_max / REQUESTS_DIVISOR + 1);
     flush->is_submitting = true;
     while (flush->unsent.left > 0 && flush->under_way < most) {
+        if (flush->prefetched == 0)
+            prefetch_unsent(node, flush);
+        flush->prefetched--;
         size_t offset = flush->keys.size - flush->unsent.left;
         struct flushed_key flushed = take_flushed(&flush->unsent);
         struct operation part = part_of(node, flush, OPERATION_DELETE, flushed.key);
