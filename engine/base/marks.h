@@ -358,6 +358,7 @@
     X(NODE_GIVES_UP, "a node halts, because it cannot go on")                                      \
     X(DRAIN_BEGUN, "a node begins to stop gracefully")                                             \
     X(DRAIN_CUT_SHORT, "a stopping node ends requests that are still under way")                   \
+    X(ADDRESS_IS_TAKEN, "a member is not dialled, because another one has its address")            \
     X(SECOND_DIAL_ANSWERED, "a second dial reaches a machine that has left the first unanswered")  \
     X(HANDSHAKE_ABANDONED, "a member dials again while the dial back to it is unanswered")         \
     X(LINK_REPLACED, "a member's new process dials while a handshake or a link hangs")             \

@@ -137,6 +137,20 @@ class Joining(MachinesTest):
             self.assertEqual(plain.ask("AUTH", (self.shop / "admin.password").read_text().strip()),
                              b"OK")
 
+    def test_a_replacement_at_the_old_address_keeps_its_links(self):
+        self.found(tls=False, settings=FEW_PARTITIONS + "limits: {repair_rate: 256KiB}\n")
+        with self.application("10.0.0.1") as client:
+            for key in range(100):
+                client.ask("SET", key, os.urandom(5000).hex())
+        self.service("n3").kill()
+        self.shell("dunlin init n4=10.0.0.3 --join n1.yaml")
+        self.install("n4")
+        self.shell("dunlin cluster replace n3 n4 --now --wait $A")
+        logs = self.service("n1").log() + self.service("n2").log()
+        self.assertIn("n4 is linked", logs)
+        # A dial for n3 may have been under way when each of the two first reached n4.
+        self.assertLessEqual(logs.count("n4 is no longer linked"), 2)
+
     def test_a_member_with_a_damaged_joined_map_starts_alone_and_writes_it_anew(self):
         self.found(tls=False, settings=FEW_PARTITIONS, count=1)
         self.shell("dunlin init 10.0.0.2 --join n1.yaml")
