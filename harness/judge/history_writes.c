@@ -35,7 +35,7 @@ static bool is_spelled_as_update(const struct history *history, enum client_acti
     return action != ACTION_REMOVE || history->scenario->spelling != SPELLING_SETS;
 }
 
-/* Deletes whose outcome is known leave the list of open ones, which would else grow with the run. */
+/* Deletes whose outcome is known leave the list of open ones, so that it stays short. */
 static void add_delete(struct history *history, struct key_record *key, uint32_t id) {
     for (uint32_t *link = &key->last_open_delete; *link != 0;) {
         struct write_record *earlier = &history->writes[*link];

@@ -10,8 +10,8 @@
  *                                                  cannot time, were late as well
  *     neither                                      doubles until it first falls, and then rises by
  *                                                  an eighth; at most to twice what is used
- *     the usual tail is 30 seconds old             stays the least until that is measured again, and
- *                                                  then doubles back to where it was
+ *     the usual tail is 30 seconds old             stays the least until that is measured again,
+ *                                                  and then doubles back to where it was
  *
  * Each kind of work has the whole rate, so a backup cannot hold a refill below its least rate.
  *

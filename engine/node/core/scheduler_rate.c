@@ -6,8 +6,8 @@
  *                                    |   the node is idle
  *
  * By default, repairs have the rate of all bulk work (bulk_rate.h). With a `limits.repair_rate`,
- * they keep to that on an idle node too. Beside requests they slow down to a quarter of it while the
- * machine is busy: a piece that comes late would have made a request late, too. */
+ * they keep to that on an idle node too. Beside requests they slow down to a quarter of it while
+ * the machine is busy: a piece that comes late would have made a request late, too. */
 #include "engine/base/min_max.h"
 #include "engine/node/core/repair_rate.h"
 #include "engine/node/core/scheduler.h"

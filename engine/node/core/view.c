@@ -35,7 +35,6 @@ struct key_runner *node_runner(struct node *node) {
     node->runner->terms = (struct runner_terms){.runs_scripts = node->config.runs_scripts,
                                                 .value_bytes_max = node->config.value_bytes_max,
                                                 .script_steps_max = node->config.script_steps_max,
-                                                .may_index = cluster_allows(node, PROTOCOL_DEFAULTS),
                                                 .now = node->now,
                                                 .wall = node->wall};
     return node->runner;

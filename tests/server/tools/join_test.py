@@ -138,7 +138,8 @@ class Joining(MachinesTest):
                              b"OK")
 
     def test_a_replacement_at_the_old_address_keeps_its_links(self):
-        self.found(tls=False, settings=FEW_PARTITIONS + "limits: {repair_rate: 256KiB}\n")
+        self.found(tls=False, settings=FEW_PARTITIONS + "timing: {suspect_after: 2s}\n"
+                   "limits: {repair_rate: 256KiB}\n")
         with self.application("10.0.0.1") as client:
             for key in range(100):
                 client.ask("SET", key, os.urandom(5000).hex())

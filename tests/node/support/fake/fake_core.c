@@ -373,9 +373,11 @@ struct script_cache *node_scripts(struct node *node) {
 }
 
 struct key_runner *node_runner(struct node *node) {
-    node->runner.terms =
-        (struct runner_terms){node->config.runs_scripts, node->config.value_bytes_max,
-                              node->config.script_steps_max, node->now, .wall = node->wall};
+    node->runner.terms = (struct runner_terms){.runs_scripts = node->config.runs_scripts,
+                                               .value_bytes_max = node->config.value_bytes_max,
+                                               .script_steps_max = node->config.script_steps_max,
+                                               .now = node->now,
+                                               .wall = node->wall};
     return &node->runner;
 }
 
