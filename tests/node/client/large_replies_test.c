@@ -102,10 +102,11 @@ static void note_most_for_peers(void *context, struct node *node) {
         *most = node->budget.peers;
 }
 
-/* What a replica sends at once, small answers and life signs must wait for. */
+/* What a replica sends at once, small answers and life signs must wait for. The coordinator has no
+ * copy, or it would ask only for digests. */
 static void large_answers_to_a_peer_follow_each_other(void **state) {
     (void)state;
-    struct small_cluster_options options = {.nodes = 3, .n = 3, .r = 2, .w = 3};
+    struct small_cluster_options options = {.nodes = 4, .n = 3, .r = 2, .w = 3};
     struct small_cluster *cluster = small_cluster_create(&options);
     small_cluster_start_all(cluster);
     little_memory_fill(cluster);
@@ -114,11 +115,12 @@ static void large_answers_to_a_peer_follow_each_other(void **state) {
     struct buffer gets = {0};
     for (uint32_t i = 0; i < 200; i++)
         text_append(&gets, "GET big:3\r\n");
-    struct link_id link = small_cluster_open(cluster, 0, LINK_CLIENT);
-    small_cluster_send_raw(cluster, 0, link, buffer_bytes(&gets));
+    uint32_t node = small_cluster_owner(cluster, "big:3", 3);
+    struct link_id link = small_cluster_open(cluster, node, LINK_CLIENT);
+    small_cluster_send_raw(cluster, node, link, buffer_bytes(&gets));
     small_cluster_run(cluster, duration_of_seconds(5));
     assert_in_range(most, VALUE_MAX, PEER_BEFORE_LARGE_MAX + 2 * VALUE_MAX);
-    assert_int_equal(small_cluster_figures(cluster, 0).reads, 200);
+    assert_int_equal(small_cluster_figures(cluster, node).reads, 200);
     buffer_deinit(&gets);
     small_cluster_destroy(cluster);
 }

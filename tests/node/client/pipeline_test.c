@@ -179,6 +179,17 @@ static void say_at_once(const char *const sequence[SEQUENCE_MAX], struct prng *p
     transcript_close(&client);
 }
 
+/* A context counts the key's stored versions, and writes that share a round store only one. */
+static void hide_contexts(struct buffer *replies) {
+    static const char BEGINNING[] = "\r\nBQ";
+    for (size_t at = 0; at + sizeof BEGINNING < replies->size; at++) {
+        if (memcmp(replies->data + at, BEGINNING, sizeof BEGINNING - 1) != 0)
+            continue;
+        for (at += sizeof BEGINNING - 1; replies->data[at] != '\r'; at++)
+            replies->data[at] = '?';
+    }
+}
+
 static void a_pipeline_is_answered_as_its_commands_one_by_one(void **state) {
     (void)state;
     struct prng prng;
@@ -189,6 +200,8 @@ static void a_pipeline_is_answered_as_its_commands_one_by_one(void **state) {
         draw(&prng, sequence);
         say_one_by_one(sequence, &expected);
         say_at_once(sequence, &prng, &heard);
+        hide_contexts(&expected);
+        hide_contexts(&heard);
         if (!bytes_equal(buffer_bytes(&expected), buffer_bytes(&heard))) {
             for (uint32_t j = 0; j < SEQUENCE_MAX; j++)
                 print_error("%s\n", sequence[j]);

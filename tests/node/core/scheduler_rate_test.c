@@ -65,12 +65,15 @@ static void they_begin_slowly(void **state) {
     assert_true(bytes_in_a_second(&sender, true, (struct duration){0}) > first);
 }
 
-static void a_second_after_the_last_request_all_may_go(void **state) {
+static void a_second_after_the_last_request_only_a_set_rate_holds(void **state) {
     (void)state;
     struct sender sender;
     begin(&sender);
     (void)bytes_in_a_second(&sender, true, (struct duration){0});
     sender.now = instant_after(sender.asked_at, duration_of_seconds(1));
+    assert_in_range(bytes_in_a_second(&sender, false, (struct duration){0}), RATE * 9 / 10,
+                    RATE * 11 / 10);
+    sender.scheduler.config.repair_rate = SETTING_AUTO;
     assert_int_equal(bytes_in_a_second(&sender, false, (struct duration){0}), 100ull * RATE);
 }
 
@@ -112,7 +115,9 @@ static void the_automatic_rate_passes_any_default_unless_the_machine_is_busy(voi
     for (int i = 0; i < 4; i++)
         (void)bytes_in_a_second(&sender, true, (struct duration){0});
     assert_true(bytes_in_a_second(&sender, true, (struct duration){0}) > 8ull * BULK_RATE_MIN);
-    for (int i = 0; i < 2; i++)
+    /* This machine has let the rate reach its maximum, from which it falls for 24 rounds. */
+    struct instant end = instant_after(sender.now, duration_of_seconds(3));
+    while (instant_before(sender.now, end))
         (void)bytes_in_a_second(&sender, true, duration_of_milliseconds(2));
     assert_in_range(bytes_in_a_second(&sender, true, duration_of_milliseconds(2)),
                     BULK_RATE_MIN / 20 * 19, BULK_RATE_MIN / 20 * 21);
@@ -137,7 +142,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(requests_leave_repairs_so_many_bytes_a_second),
         cmocka_unit_test(they_begin_slowly),
-        cmocka_unit_test(a_second_after_the_last_request_all_may_go),
+        cmocka_unit_test(a_second_after_the_last_request_only_a_set_rate_holds),
         cmocka_unit_test(a_busy_machine_sends_a_quarter_and_recovers),
         cmocka_unit_test(the_lowest_rate_still_lets_a_piece_go_each_second),
         cmocka_unit_test(no_limit_is_no_limit),

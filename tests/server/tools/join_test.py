@@ -4,6 +4,7 @@ import json
 import os
 import re
 import shutil
+import time
 import unittest
 
 import yaml
@@ -139,16 +140,17 @@ class Joining(MachinesTest):
 
     def test_a_replacement_at_the_old_address_keeps_its_links(self):
         self.found(tls=False, settings=FEW_PARTITIONS + "timing: {suspect_after: 2s}\n"
-                   "limits: {repair_rate: 256KiB}\n")
+                   "limits: {repair_rate: 64KiB}\n")
         with self.application("10.0.0.1") as client:
-            for key in range(100):
+            for key in range(200):
                 client.ask("SET", key, os.urandom(5000).hex())
         self.service("n3").kill()
         self.shell("dunlin init n4=10.0.0.3 --join n1.yaml")
         self.install("n4")
-        self.shell("dunlin cluster replace n3 n4 --now --wait $A")
+        self.shell("dunlin cluster replace n3 n4 --now $A")
+        wait_until(lambda: "n4 is linked" in self.service("n2").log(), "n2 reaches n4")
+        time.sleep(12)  # The move takes longer, and each member would dial n3 three times.
         logs = self.service("n1").log() + self.service("n2").log()
-        self.assertIn("n4 is linked", logs)
         # A dial for n3 may have been under way when each of the two first reached n4.
         self.assertLessEqual(logs.count("n4 is no longer linked"), 2)
 
