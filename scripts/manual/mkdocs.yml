@@ -79,6 +79,7 @@ nav:
       - reference/fault_kinds.md
       - reference/oracle_list.md
       - reference/simulator_output.md
+      - reference/browser_details.md
       - reference/simulator_details.md
       - reference/test_details.md
       - reference/program_details.md
@@ -87,8 +88,9 @@ nav:
       - reference/topology_details.md
       - performance.md
       - library.md
+      - reference/library_details.md
       - releases.md
-      - old_releases.md
+      - reference/old_releases.md
       - Formats:
           - formats/backup.md
           - formats/cluster_map.md
@@ -103,6 +105,7 @@ nav:
           - formats/updates.md
           - formats/versions.md
   - Internals:
+      - internals/README.md
       - internals/architecture.md
       - internals/waits.md
       - internals/glossary.md
