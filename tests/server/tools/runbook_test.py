@@ -1,4 +1,4 @@
-"""The procedures of runbook.md and topology.md, on a cluster of `dunlin init --tls` under load.
+"""The operators' procedures of the manual, on a cluster of `dunlin init --tls` under load.
 
 Commands are taken from the pages. What a page says in words is done here in the same order.
 """
@@ -87,15 +87,11 @@ class Procedures(MachinesTest):
         self.text = section(page, title)
         self.left = [line for line in block_lines(self.text) if not line.startswith("A=")]
 
-    def follow(self, count=None, each=None):
-        """Runs the next lines of the section's blocks. `each` has the names for "for each"."""
+    def follow(self, count=None):
+        """Runs the next lines of the section's blocks."""
         lines, self.left = self.left[:count], self.left[count or len(self.left):]
         self.assertTrue(lines)
-        said = ""
-        for line in lines:
-            for name in each or [None]:
-                said += self.shell(line.replace(each[0], name) if each else line)
-        return said
+        return "".join(self.shell(line) for line in lines)
 
     def quoted(self, beginning, code=0, **words):
         """Runs the command that the section's text has in backquotes."""
@@ -183,20 +179,15 @@ class Topology(Procedures):
 
     def test_a_data_centre_is_added_and_removed(self):
         east = "10.0.0.1", "10.0.0.2", "10.0.0.3"
-        self.open("topology.md", "Adding and removing a data centre")
-        self.follow(1)
-        self.install("w1")
-        self.install("w2")
-        self.follow(1, each=["w1", "w2"])
-        self.follow(1, each=["n1", "n2", "n3"])
-        self.follow(2)
-        removal, self.left = self.left, []
-        self.check(*east, "10.0.1.1", "10.0.1.2")
+        self.open("regions.md", "Add the region")
+        self.follow(5)
+        for name in "w1", "w2", "w3":
+            self.install(name)
+        self.follow()
+        self.check(*east, "10.0.1.1", "10.0.1.2", "10.0.1.3")
 
-        self.left = removal
+        self.open("regions.md", "Remove a region")
         self.load.use(*east)
-        self.follow(1)
-        self.follow(1, each=["w1", "w2"])
         self.follow()
         self.check(*east)
 
