@@ -2,6 +2,7 @@
 import contextlib
 import os
 import socket
+import subprocess
 import sys
 import time
 from collections.abc import Iterator
@@ -10,9 +11,11 @@ from pathlib import Path
 from soak_clients import PATIENCE_SECONDS, Connection, Failure
 
 sys.path.append(str(Path(__file__).resolve().parents[2] / "tests/support"))
-from real_nodes import SHIPPED_TIMING, Cluster, Processes, encode  # type: ignore # noqa
+from real_nodes import (SHIPPED_TIMING, Client, Cluster, Processes, ReplyError,  # type: ignore # noqa
+                        encode, wait_until)
 
-__all__ = ["SHIPPED_TIMING", "Cluster", "Processes", "encode", "Node", "check_free", "cluster"]
+__all__ = ["SHIPPED_TIMING", "Client", "Cluster", "Processes", "ReplyError", "encode", "Node",
+           "check_free", "cluster", "valkey"]
 PEER_PORT_OFFSET = 10
 
 
@@ -77,3 +80,17 @@ def cluster(dunlin: Path, root: Path, count: int, port: int,
         for node in nodes:
             node.wait_until_it_serves()
         yield nodes
+
+
+@contextlib.contextmanager
+def valkey(program: Path, root: Path, port: int, sync: str) -> Iterator[int]:
+    """Runs it with this `appendfsync`, and gives its process."""
+    check_free(port)
+    with subprocess.Popen([program, "--port", str(port), "--bind", "127.0.0.1", "--dir", root,
+                           "--save", "", "--appendonly", "yes", "--appendfsync", sync],
+                          stdout=subprocess.DEVNULL) as process:
+        try:
+            wait_until(lambda: Client(port).ask("PING"), "Valkey answers")
+            yield process.pid
+        finally:
+            process.kill()

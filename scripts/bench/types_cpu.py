@@ -16,7 +16,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from soak_clients import PATIENCE_SECONDS, Failure
-from soak_nodes import check_free, cluster
+from soak_nodes import cluster, valkey
 
 SETTINGS = """scripts: true
 keyspaces: [{name: default, n: 1, dw: 0}, {name: cas, prefix: "cas:", n: 1, linearizable: true}]
@@ -55,14 +55,8 @@ def server(options: argparse.Namespace, sync: str | None) -> Iterator[int]:
             with cluster(options.dunlin, Path(root), 1, options.port, SETTINGS) as nodes:
                 yield nodes[0].process.pid
             return
-        check_free(options.port)
-        with subprocess.Popen([options.valkey, "--port", str(options.port), "--bind", "127.0.0.1",
-                               "--dir", root, "--save", "", "--appendonly", "yes",
-                               "--appendfsync", sync], stdout=subprocess.DEVNULL) as process:
-            try:
-                yield process.pid
-            finally:
-                process.kill()
+        with valkey(options.valkey, Path(root), options.port, sync) as process:
+            yield process
 
 
 def microseconds(options: argparse.Namespace, sync: str | None, command: str,
