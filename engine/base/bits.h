@@ -4,12 +4,12 @@
 
 #include <stdint.h>
 
-/* How many numbers the set has. */
+/* How many numbers the set has. Source: Warren, Hacker's Delight, 5-1. */
 static inline uint32_t bits_count(uint64_t bits) {
-    uint32_t count = 0;
-    for (; bits != 0; bits &= bits - 1)
-        count++;
-    return count;
+    bits -= bits >> 1 & UINT64_C(0x5555555555555555);
+    bits = (bits & UINT64_C(0x3333333333333333)) + (bits >> 2 & UINT64_C(0x3333333333333333));
+    bits = (bits + (bits >> 4)) & UINT64_C(0x0f0f0f0f0f0f0f0f);
+    return (uint32_t)(bits * UINT64_C(0x0101010101010101) >> 56);
 }
 
 #endif

@@ -137,14 +137,15 @@ const char *command_setbit(struct key_call *call) {
 }
 
 static int64_t count_bits(struct bytes value, uint64_t first, uint64_t last) {
+    uint64_t at = first / 8, end = last / 8 + 1;
     int64_t count = 0;
-    for (uint64_t i = first / 8; i <= last / 8; i++) {
-        uint32_t byte = value.data[i];
-        byte &= i == first / 8 ? 0xffU >> first % 8 : 0xff;
-        byte &= i == last / 8 ? 0xff00U >> (last % 8 + 1) : 0xff;
-        count += bits_count(byte);
-    }
-    return count;
+    for (; end - at >= sizeof(uint64_t); at += sizeof(uint64_t))
+        count += bits_count(load_u64(value.data + at));
+    for (; at < end; at++)
+        count += bits_count(value.data[at]);
+    uint32_t before = value.data[first / 8] & ~(0xffU >> first % 8);
+    uint32_t behind = value.data[last / 8] & 0x7fU >> last % 8;
+    return count - bits_count(before) - bits_count(behind);
 }
 
 /* `unit` is in bits. */

@@ -343,6 +343,8 @@ bool store_next_ready(struct store *store, uint64_t *waiter);
  * Borrowed until the next store_write(). */
 const uint64_t *store_tally_digests(const struct store *store, uint32_t page);
 int64_t store_tally_count(const struct store *store, uint32_t tally);
+/* The sum of the counts of a page of tallies. */
+int64_t store_page_count(const struct store *store, uint32_t page);
 /* A write will change this tally soon: the processor fetches it while the key is looked up. */
 void store_tally_prefetch(const struct store *store, uint32_t tally);
 /* Sum over all tallies. */

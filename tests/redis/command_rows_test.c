@@ -136,6 +136,9 @@ static void parts_of_a_string_are_read_and_written(void **state) {
     row("BITCOUNT k 0 0", ":4");
     row("BITCOUNT k 1 6 BIT", ":3");
     row("BITCOUNT k 0", "-ERR syntax error");
+    row("APPEND k cbcdXYZcbcdXYZ", ":21");
+    row("BITCOUNT k", ":75");
+    row("BITCOUNT k 2 165 BIT", ":73");
 }
 
 static void deadlines_count_from_the_time_of_the_update(void **state) {

@@ -28,9 +28,7 @@ static bool listed_here(const struct node *node, uint16_t partition, uint32_t ke
 }
 
 static uint64_t count_tree(const struct node *node, uint32_t tree) {
-    int64_t count = 0;
-    for (uint32_t leaf = 0; leaf < STORE_TALLIES_PER_PAGE; leaf++)
-        count += store_tally_count(node->store, tree * STORE_TALLIES_PER_PAGE + leaf);
+    int64_t count = store_page_count(node->store, tree);
     return count < 0 ? 0 : (uint64_t)count;
 }
 

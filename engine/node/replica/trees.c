@@ -52,10 +52,7 @@ uint64_t tree_keys_in_leaf(const struct node *node, uint32_t tree, uint8_t leaf)
 }
 
 uint64_t tree_keys(const struct node *node, uint32_t tree) {
-    int64_t count = 0;
-    for (uint32_t leaf = 0; leaf < MERKLE_LEAVES; leaf++)
-        count += store_tally_count(node->store,
-                                   page_of_tree(node, tree) * STORE_TALLIES_PER_PAGE + leaf);
+    int64_t count = store_page_count(node->store, page_of_tree(node, tree));
     return count > 0 ? (uint64_t)count : 0;
 }
 

@@ -151,6 +151,10 @@ int64_t tallies_count(const struct tallies *tallies, uint32_t tally) {
     return tallies->pages[number]->counts[tally % STORE_TALLIES_PER_PAGE];
 }
 
+int64_t tallies_page_count(const struct tallies *tallies, uint32_t page) {
+    return tallies_digests(tallies, page) == NULL ? 0 : (int64_t)tallies->pages[page]->total;
+}
+
 const int64_t *tallies_subtotals(const struct tallies *tallies, uint32_t page) {
     static const int64_t NONE[STORE_SUBTOTALS] = {0};
     if (tallies_digests(tallies, page) == NULL)

@@ -53,6 +53,7 @@ MUST_USE bool tallies_reset(struct tallies *tallies, uint32_t page);
 void tallies_prefetch(const struct tallies *tallies, uint32_t tally);
 const uint64_t *tallies_digests(const struct tallies *tallies, uint32_t page);
 int64_t tallies_count(const struct tallies *tallies, uint32_t tally);
+int64_t tallies_page_count(const struct tallies *tallies, uint32_t page);
 const int64_t *tallies_subtotals(const struct tallies *tallies, uint32_t page);
 /* Whether these could be the subtotals of a page that exists. */
 bool tallies_add_up(const struct tallies *tallies, uint32_t page,
