@@ -11,8 +11,8 @@ from pathlib import Path
 from soak_clients import PATIENCE_SECONDS, Connection, Failure
 
 sys.path.append(str(Path(__file__).resolve().parents[2] / "tests/support"))
-from real_nodes import (SHIPPED_TIMING, Client, Cluster, Processes, ReplyError,  # type: ignore # noqa
-                        encode, wait_until)
+from real_nodes import (SHIPPED_TIMING, Client, Cluster, Processes,  # type: ignore # noqa
+                        ReplyError, encode, wait_until)
 
 __all__ = ["SHIPPED_TIMING", "Client", "Cluster", "Processes", "ReplyError", "encode", "Node",
            "check_free", "cluster", "valkey"]
