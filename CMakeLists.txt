@@ -1,8 +1,14 @@
 # Dunlin: one library per floor of the engine, the simulator and its harness, the server, the tests.
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(dunlin VERSION 0.9.0 LANGUAGES C)
 
-set(CMAKE_C_STANDARD 17)
+if(NOT (CMAKE_C_COMPILER_ID STREQUAL "GNU" AND CMAKE_C_COMPILER_VERSION VERSION_GREATER_EQUAL 16 OR
+        CMAKE_C_COMPILER_ID STREQUAL "Clang" AND CMAKE_C_COMPILER_VERSION VERSION_GREATER_EQUAL 22))
+    message(FATAL_ERROR "Dunlin needs GCC 16 or clang 22, and ${CMAKE_C_COMPILER} is "
+                        "${CMAKE_C_COMPILER_ID} ${CMAKE_C_COMPILER_VERSION}: see docs/platforms.md")
+endif()
+
+set(CMAKE_C_STANDARD 23)
 set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_C_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
@@ -33,15 +39,14 @@ set(DUNLIN_PROFILE "" CACHE STRING "generate or use a profile (gcc; scripts/pack
 
 add_compile_options(-Wall -Wextra -Wpedantic -Wswitch-enum -Wconversion -Wshadow
                     $<$<BOOL:${DUNLIN_WERROR}>:-Werror> -fno-strict-aliasing -ffp-contract=off)
-# Integer constants are enumerators here, and clang 19 warns of each in a floating-point formula.
+# Integer constants are enumerators here, and clang warns of each in a floating-point formula.
 if(CMAKE_C_COMPILER_ID MATCHES "Clang")
     add_compile_options(-Wno-enum-float-conversion)
 endif()
-# gcc 12 drops a store that a later round of an outer loop still needs;
-# tests/base/dead_stores_test.c is a conforming program that shows it. Keeping all dead stores costs
-# nothing measurable.
+# Events, effects and messages are unions. With this, an initializer of one member clears the rest
+# of the union, as it does with clang, so that no run depends on what the stack held before.
 if(CMAKE_C_COMPILER_ID STREQUAL "GNU")
-    add_compile_options(-fno-tree-dse)
+    add_compile_options(-fzero-init-padding-bits=unions)
 endif()
 if(DUNLIN_SANITIZE)
     add_compile_options(-fsanitize=address,undefined -fno-sanitize-recover=all

@@ -34,12 +34,13 @@ foreach(text ${TEXTS})
     file(GLOB file CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${CMAKE_MATCH_1})
     set(symbol ${CMAKE_MATCH_2})
     set(source ${CMAKE_CURRENT_BINARY_DIR}/${symbol}.c)
-    add_custom_command(OUTPUT ${source} VERBATIM
-        DEPENDS ${file} ${CMAKE_CURRENT_SOURCE_DIR}/explain/embed.cmake
-        COMMAND ${CMAKE_COMMAND} -D "TEXT=${file}" -D SYMBOL=${symbol} -D SOURCE=${source}
-                -P ${CMAKE_CURRENT_SOURCE_DIR}/explain/embed.cmake)
+    list(TRANSFORM file REPLACE "(.+)" "#embed \"\\1\" suffix(,)\n")
+    list(JOIN file "'\\f',\n" parts) # several files are joined by form feeds
+    file(GENERATE OUTPUT ${source} CONTENT "const char ${symbol}[] = {\n${parts}0};\n")
     list(APPEND TEXT_SOURCES ${source})
 endforeach()
+# #embed gives bytes from 0 to 255, and texts in UTF-8 have some that a signed char cannot hold.
+set_property(SOURCE ${TEXT_SOURCES} APPEND PROPERTY COMPILE_OPTIONS -funsigned-char)
 add_library(dunlin_harness STATIC ${HARNESS_SOURCES} ${REPORT_SOURCES} ${TEXT_SOURCES}
             ${PROJECT_SOURCE_DIR}/server/memory/machine_memory.c)
 target_compile_definitions(dunlin_harness PUBLIC _GNU_SOURCE)

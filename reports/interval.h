@@ -12,7 +12,6 @@
 #define DUNLIN_REPORTS_INTERVAL_H
 
 #include <math.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 struct interval {

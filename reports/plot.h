@@ -11,8 +11,6 @@
 
 #include "reports/template.h"
 
-#include <stdbool.h>
-
 /* By way of harness/CMakeLists.txt. */
 extern const char PLOT_CHOICE[], PLOT_FRESHNESS[], PLOT_LATENCY[], PLOT_AVAILABILITY[],
     PLOT_LIKELIHOOD[], PLOT_COVERAGE[], PLOT_COMPARE[];

@@ -25,8 +25,6 @@
 
 #include "reports/series.h"
 
-#include <stdbool.h>
-
 /* A read as a value of a series: sorted by its time since the newest write of its key. */
 static inline uint64_t visibility_read(uint64_t since, bool is_stale) {
     return since << 1 | is_stale;

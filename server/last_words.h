@@ -11,7 +11,7 @@
 
 __attribute__((format(printf, 1, 2))) void last_words(const char *format, ...);
 /* Says that the system has refused a thread for this purpose, and ends the process. */
-_Noreturn void last_words_without_thread(const char *purpose);
+[[noreturn]] void last_words_without_thread(const char *purpose);
 /* `print` must not allocate. Call this before any other thread runs. */
 void last_words_redirect(void (*print)(const char *message));
 

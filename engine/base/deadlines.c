@@ -3,8 +3,6 @@
 #include "engine/base/check.h"
 #include "engine/base/memory.h"
 
-#include <stdbool.h>
-
 enum { DEADLINES_CAPACITY_MIN = 16 };
 static const uint32_t POSITION_IN_LINE = UINT32_MAX;
 

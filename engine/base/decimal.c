@@ -1,5 +1,7 @@
 #include "engine/base/decimal.h"
 
+#include <stdckdint.h>
+
 enum { EXPONENT_MAX = 19 };
 
 static uint64_t common_divisor(uint64_t left, uint64_t right) {
@@ -49,8 +51,7 @@ static bool digit_at(struct bytes text, size_t at, uint8_t base, uint8_t *digit)
 static int take_digits(struct bytes *text, uint8_t base, uint64_t *number) {
     int count = 0;
     for (uint8_t digit; digit_at(*text, 0, base, &digit); count++) {
-        if (__builtin_mul_overflow(*number, base, number) ||
-            __builtin_add_overflow(*number, digit, number))
+        if (ckd_mul(number, *number, base) || ckd_add(number, *number, digit))
             return 0;
         bool is_grouped = digit_at(*text, 2, base, &digit) && text->data[1] == '_';
         *text = after(*text, is_grouped ? 2 : 1);
@@ -86,7 +87,7 @@ bool decimal_take(struct bytes *text, struct fraction *number) {
         return false;
     for (; exponent != places; exponent += exponent < places ? 1 : -1) {
         uint64_t *grows = exponent < places ? &whole : &part;
-        if (__builtin_mul_overflow(*grows, 10, grows))
+        if (ckd_mul(grows, *grows, 10))
             return false;
     }
     *number = in_lowest_terms(part, whole);
@@ -128,7 +129,7 @@ bool fraction_parse(struct bytes text, struct fraction *fraction) {
     text = decimal_trim(text);
     if (text.size > 0 && (!take(&text, "/") || !decimal_parse_whole(text, &divisor)))
         return false;
-    if (divisor == 0 || __builtin_mul_overflow(fraction->whole, divisor, &divisor))
+    if (divisor == 0 || ckd_mul(&divisor, fraction->whole, divisor))
         return false;
     *fraction = in_lowest_terms(fraction->part, divisor);
     return true;
@@ -142,9 +143,9 @@ bool fraction_parse_percent(struct bytes text, struct fraction *percent) {
 
 bool fraction_scale(struct fraction fraction, uint64_t factor, uint64_t *product) {
     return factor % fraction.whole == 0 &&
-           !__builtin_mul_overflow(fraction.part, factor / fraction.whole, product);
+           !ckd_mul(product, fraction.part, factor / fraction.whole);
 }
 
 bool fraction_widen(struct fraction fraction, uint64_t *whole) {
-    return !__builtin_mul_overflow(*whole, in_lowest_terms(*whole, fraction.whole).whole, whole);
+    return !ckd_mul(whole, *whole, in_lowest_terms(*whole, fraction.whole).whole);
 }

@@ -15,8 +15,6 @@
 
 #include "engine/base/list.h"
 
-#include <stdbool.h>
-
 static const uint32_t ID_ORDER_NONE = UINT32_MAX;
 
 struct id_order_item {

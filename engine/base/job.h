@@ -11,8 +11,6 @@
 #ifndef DUNLIN_BASE_JOB_H
 #define DUNLIN_BASE_JOB_H
 
-#include <stdbool.h>
-
 struct job {
     void (*run)(void *owner);
     void *owner;

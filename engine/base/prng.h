@@ -12,7 +12,6 @@
 #ifndef DUNLIN_BASE_PRNG_H
 #define DUNLIN_BASE_PRNG_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct prng {

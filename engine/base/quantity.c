@@ -1,5 +1,7 @@
 #include "engine/base/quantity.h"
 
+#include <stdckdint.h>
+
 #include "engine/base/decimal.h"
 #include "engine/base/text.h"
 
@@ -72,7 +74,7 @@ static bool parse_as_written(struct bytes text, const struct unit *unit, uint64_
     struct bytes name = bytes_slice(text, size, text.size - size);
     for (; size > 0 && unit->worth != 0; unit++) {
         if (unit->name != NULL && bytes_equal(bytes_of_text(unit->name), name))
-            return !__builtin_mul_overflow(number, unit->worth, value);
+            return !ckd_mul(value, number, unit->worth);
     }
     return false;
 }
@@ -90,7 +92,7 @@ bool quantity_parse_duration(struct bytes text, struct duration *duration) {
         return term == 0;
     }
     do {
-        if (!take_term(&text, &units, &term) || __builtin_add_overflow(sum, term, &sum))
+        if (!take_term(&text, &units, &term) || ckd_add(&sum, sum, term))
             return false;
     } while (text.size > 0);
     duration->nanoseconds = sum;

@@ -1,6 +1,6 @@
 #include "engine/cluster/arrival_window.h"
 
-_Static_assert((uint64_t)ARRIVAL_INTERVAL_MAX *ARRIVAL_INTERVAL_MAX <=
+static_assert((uint64_t)ARRIVAL_INTERVAL_MAX *ARRIVAL_INTERVAL_MAX <=
                    UINT64_MAX / ARRIVAL_WINDOW_SIZE / ARRIVAL_WINDOW_SIZE,
                "sums of squares fit, and so does their product with the count");
 

@@ -44,7 +44,7 @@
 #include "engine/data/replicas.h"
 
 enum { RING_MEMBERS_MAX = 1024, RING_LIST_MAX = 2 * REPLICAS_MAX, RING_WEIGHT_MAX = 64 };
-_Static_assert(RING_LIST_MAX < 32, "a set of places in a list is a uint32_t");
+static_assert(RING_LIST_MAX < 32, "a set of places in a list is a uint32_t");
 
 /* How long a list is for keys with so many replicas, if there are hosts enough. It has room for a
  * fallback for each replica, or in a move for as many next ones. */

@@ -35,7 +35,7 @@ static bool yields_to_requests(const struct node *node, enum store_job job) {
 }
 
 static void follow_job(struct node *node, enum store_job job, enum task_group group) {
-    _Static_assert((int)STORE_BACKLOG_FULL == (int)BACKLOG_FULL, "both count alike");
+    static_assert((int)STORE_BACKLOG_FULL == (int)BACKLOG_FULL, "both count alike");
     scheduler_state_backlog(&node->scheduler, group, store_job_backlog(node->store, job));
     struct instant due = store_job_due(node->store, job);
     if (!instant_before(due, INSTANT_NEVER))

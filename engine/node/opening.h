@@ -14,8 +14,6 @@
 #ifndef DUNLIN_NODE_OPENING_H
 #define DUNLIN_NODE_OPENING_H
 
-#include <stdbool.h>
-
 struct node;
 
 /* The peers have just been dialled, or those that a newer map has added. */

@@ -2,6 +2,8 @@
  * The errors are those of Redis 7.0. */
 #include "engine/redis/step_command.h"
 
+#include <stdckdint.h>
+
 enum { MILLISECONDS_OF_SECOND = 1000, SHOWN_OPTION_BYTES = 128 };
 
 /* --- times ------------------------------------------------------------------------------------ */
@@ -26,8 +28,8 @@ enum time_form command_time_form(struct bytes option) {
 static bool make_absolute(enum time_form form, struct wall_time now, int64_t *time) {
     bool has_seconds = form == TIME_EX || form == TIME_EXAT;
     bool is_relative = form == TIME_EX || form == TIME_PX;
-    return !__builtin_mul_overflow(*time, has_seconds ? MILLISECONDS_OF_SECOND : 1, time) &&
-           !__builtin_add_overflow(*time, is_relative ? now.milliseconds : 0, time);
+    return !ckd_mul(time, *time, has_seconds ? MILLISECONDS_OF_SECOND : 1) &&
+           !ckd_add(time, *time, is_relative ? now.milliseconds : 0);
 }
 
 enum time_problem command_read_deadline(struct bytes word, enum time_form form,

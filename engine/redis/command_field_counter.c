@@ -1,6 +1,8 @@
 /* Numbers in a hash: HINCRBY and HINCRBYFLOAT. The errors are those of Redis 7.0. */
 #include "engine/redis/key_call.h"
+
 #include "engine/redis/script_host.h"
+#include <stdckdint.h>
 
 static struct bytes number_in(const struct collection *fields, struct bytes name) {
     const struct collection_field *field = collection_find(fields, name);
@@ -24,7 +26,7 @@ const char *command_hincrby(struct key_call *call) {
         return COMMAND_WRONG_TYPE;
     if (!counter_parse(number_in(fields, call->words.items[2]), &number))
         return "ERR hash value is not an integer";
-    if (__builtin_add_overflow(number, amount, &number))
+    if (ckd_add(&number, number, amount))
         return COMMAND_OVERFLOW;
     struct buffer sum = {0};
     text_append_i64(&sum, number);

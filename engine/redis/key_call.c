@@ -1,6 +1,6 @@
 #include "engine/redis/key_call.h"
 
-_Static_assert(COLLECTION_FIELDS_MAX == 4096, "the error names the number");
+static_assert(COLLECTION_FIELDS_MAX == 4096, "the error names the number");
 static const char TOO_MANY_FIELDS[] =
     "REFUSED nothing was done: a hash, a set or a sorted set has at most 4096 fields";
 

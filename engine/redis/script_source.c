@@ -111,7 +111,7 @@ static uint64_t count_jumps(struct bytes text) {
 }
 
 static bool fits_compiler(struct script_source *script, struct buffer *problem) {
-    _Static_assert(SCRIPT_JUMPS_MAX == 2000, "the error names the number");
+    static_assert(SCRIPT_JUMPS_MAX == 2000, "the error names the number");
     if (script->body.size > SCRIPT_BYTES_MAX) {
         command_put_too_large(problem, "script", SCRIPT_BYTES_MAX);
         return false;

@@ -9,8 +9,6 @@
 #ifndef DUNLIN_HARNESS_BREAKDOWN_H
 #define DUNLIN_HARNESS_BREAKDOWN_H
 
-#include <stdbool.h>
-
 /* `engine_checked`: the engine broke a check of its own; else the program itself has failed. */
 typedef void breakdown_listener(void *context, bool engine_checked);
 

@@ -1,7 +1,7 @@
 #include "harness/base/histogram.h"
 
 enum { SHIFT = 6 };
-_Static_assert(HISTOGRAM_PER_DOUBLING == 1 << SHIFT, "six bits below the highest pick the bucket");
+static_assert(HISTOGRAM_PER_DOUBLING == 1 << SHIFT, "six bits below the highest pick the bucket");
 
 uint32_t histogram_bucket_of(uint64_t nanoseconds) {
     if (nanoseconds < HISTOGRAM_PER_DOUBLING)

@@ -6,7 +6,6 @@
 #define DUNLIN_HARNESS_MACHINE_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

@@ -14,7 +14,7 @@
 
 /* Prints a message, and exits with EXIT_PROGRAM_FAILED. Needs no memory itself. Inline, because
  * tests lend other memory and so cannot link process_memory.c. */
-static inline _Noreturn void process_memory_is_out(void) {
+[[noreturn]] static inline void process_memory_is_out(void) {
     (void)fputs("dunlin-sim: out of memory: give it more, or the scenario fewer keys, smaller "
                 "values or less time\n",
                 stderr);

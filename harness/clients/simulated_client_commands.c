@@ -151,8 +151,8 @@ static void put_set(struct client *client, uint32_t id) {
                                                       [ACTION_GETSET] = "GET",
                                                       [ACTION_KEEPTTL] = "KEEPTTL",
                                                       [ACTION_CAS] = "IFEQ"};
-    static const char *const OWN[ACTION_COUNT] = {
-        [ACTION_SETNX] = "SETNX", [ACTION_GETSET] = "GETSET"};
+    static const char *const OWN[ACTION_COUNT] = {[ACTION_SETNX] = "SETNX",
+                                                  [ACTION_GETSET] = "GETSET"};
     const struct write_record *write = &client->history->writes[id];
     const struct ttl_spelling *spelling = ttl_spelling_of(write->ttl_form);
     const char *option = OPTIONS[write->action];

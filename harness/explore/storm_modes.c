@@ -139,7 +139,7 @@ static const struct storm_mode MODES[] = {
     {"open_load", 30, .traits = THEME_BURSTS},
 };
 /* clang-format on */
-_Static_assert(sizeof MODES / sizeof MODES[0] == STORM_MODE_COUNT, "storm.h counts the modes");
+static_assert(sizeof MODES / sizeof MODES[0] == STORM_MODE_COUNT, "storm.h counts the modes");
 
 const char *storm_mode_name(uint32_t mode) {
     CHECK(mode < STORM_MODE_COUNT);

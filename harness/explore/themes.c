@@ -14,15 +14,13 @@
 
 /* One far clock stands alone, and its node serves no client. With two, three nodes all serve. */
 #define SKEWED_CLOCK                                                                               \
-    {"cluster.node_settings+", "{nodes: n1, clock: {offset: 100ms..100s}}|~"}, {                   \
-        "cluster.node_settings+", "{nodes: n2, clock: {offset: 100ms..100s}}|"                     \
-                                  "{nodes: n2, clock: {offset: -2m}}|~"                            \
-    }
+    {"cluster.node_settings+", "{nodes: n1, clock: {offset: 100ms..100s}}|~"},                     \
+        {"cluster.node_settings+", "{nodes: n2, clock: {offset: 100ms..100s}}|"                    \
+                                   "{nodes: n2, clock: {offset: -2m}}|~"}
 #define QUICK_GC                                                                                   \
     {"cluster.request_timeout", "100ms..200ms|200ms"},                                             \
-        {"cluster.anti_entropy_interval", "100ms..400ms"}, {                                       \
-        "cluster.gossip_interval", "50ms..100ms"                                                   \
-    }
+        {"cluster.anti_entropy_interval", "100ms..400ms"},                                         \
+        {"cluster.gossip_interval", "50ms..100ms"}
 
 /* Where two themes set the same key, the later one wins. */
 /* clang-format off */
@@ -327,4 +325,4 @@ const struct theme THEMES[] = {
 /* clang-format on */
 
 const uint32_t THEME_COUNT = sizeof THEMES / sizeof THEMES[0];
-_Static_assert(sizeof THEMES / sizeof THEMES[0] <= 64, "a draft has a bit for each theme");
+static_assert(sizeof THEMES / sizeof THEMES[0] <= 64, "a draft has a bit for each theme");

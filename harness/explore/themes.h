@@ -27,7 +27,6 @@
 #ifndef DUNLIN_HARNESS_THEMES_H
 #define DUNLIN_HARNESS_THEMES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { THEME_SETTINGS_MAX = 6, THEME_HISTORIES_MAX = 6 };

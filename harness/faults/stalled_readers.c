@@ -8,7 +8,9 @@
 enum { WORDS_PER_PART = 64, SEND_BYTES = 64 << 10, GAP_MILLISECONDS = 100 };
 
 /* The first take what the node lets them have. The later ones each add a reply to that. */
-static const struct wave { uint32_t readers, echoes; } WAVES[] = {{8, 8}, {20, 1}};
+static const struct wave {
+    uint32_t readers, echoes;
+} WAVES[] = {{8, 8}, {20, 1}};
 enum { WAVE_COUNT = sizeof WAVES / sizeof WAVES[0], LINKS_PER_WAVE = 1 << 30 };
 
 struct stalled_readers {

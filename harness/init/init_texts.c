@@ -33,7 +33,7 @@ static void fill(const char *template, const struct placeholder *all, struct buf
         while (one->name != NULL && strncmp(template, one->name, strlen(one->name)) != 0)
             one++;
         if (one->name == NULL)
-            buffer_put_u8(to, (uint8_t) template[0]);
+            buffer_put_u8(to, (uint8_t)template[0]);
         else if (one->is_quoted)
             append_json_bytes(to, one->value);
         else

@@ -128,7 +128,7 @@ static struct cluster_ports ports_of(const struct program_launch *launch) {
                                   launch->ports[launch->setup->home]};
 }
 
-static _Noreturn void become_tracer(const struct program_launch *launch) {
+[[noreturn]] static void become_tracer(const struct program_launch *launch) {
     const struct client_setup *client = launch->setup->client;
     struct tracer_setup setup = {.words = (char *const *)launch->setup->words,
                                  .files = launch->setup->files,

@@ -94,8 +94,8 @@ static bool serve(pid_t program, const struct cluster_ports *guarded, const sigs
     return true;
 }
 
-static _Noreturn void supervise(pid_t program, const struct cluster_ports *guarded,
-                                const sigset_t *blocked) {
+[[noreturn]] static void supervise(pid_t program, const struct cluster_ports *guarded,
+                                   const sigset_t *blocked) {
     bool was_served = serve(program, guarded, blocked);
     int status = 0;
     signal_all(program, SIGKILL);
@@ -109,7 +109,8 @@ static _Noreturn void supervise(pid_t program, const struct cluster_ports *guard
     _exit(0);
 }
 
-static _Noreturn void become_supervisor(int line, int errors, const struct supervised_task *task) {
+[[noreturn]] static void become_supervisor(int line, int errors,
+                                           const struct supervised_task *task) {
     sigset_t all;
     sigfillset(&all);
     sigprocmask(SIG_BLOCK, &all, NULL);

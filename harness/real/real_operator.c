@@ -134,10 +134,10 @@ static void add_keyspace(struct command_line *command, const struct real *real,
 
 static void spell(struct command_line *command, const struct real *real,
                   const struct order *order) {
-    static const char *const VERBS[] = {
-        [MAP_ADD] = "add",       [MAP_REMOVE] = "remove",     [MAP_REPLACE] = "replace",
-        [MAP_WEIGHT] = "weight", [MAP_KEYSPACE] = "keyspace", [MAP_GIVE_UP] = "give-up",
-        [MAP_PLACE] = "place"};
+    static const char *const VERBS[] = {[MAP_ADD] = "add",           [MAP_REMOVE] = "remove",
+                                        [MAP_REPLACE] = "replace",   [MAP_WEIGHT] = "weight",
+                                        [MAP_KEYSPACE] = "keyspace", [MAP_GIVE_UP] = "give-up",
+                                        [MAP_PLACE] = "place"};
     command_begin(command, real, "cluster",
                   order->upgrade_tries > 0 ? "upgrade" : VERBS[order->kind], NULL);
     if (order->upgrade_tries > 0) {

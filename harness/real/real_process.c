@@ -17,7 +17,7 @@
 
 enum { NOT_STARTED = 127, RUN_MILLISECONDS_MAX = 300000, TEXT_SIZE = 128 };
 
-_Noreturn void real_give_up(const char *format, ...) {
+[[noreturn]] void real_give_up(const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);
     (void)vfprintf(stderr, format, arguments);

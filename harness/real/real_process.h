@@ -8,7 +8,6 @@
 #ifndef DUNLIN_HARNESS_REAL_PROCESS_H
 #define DUNLIN_HARNESS_REAL_PROCESS_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 /* As fork(). */
@@ -30,6 +29,6 @@ unsigned long long process_waited(pid_t child);
 bool process_has_socket(pid_t child, unsigned long long inode);
 
 /* Ends this process: the harness cannot go on. */
-__attribute__((format(printf, 1, 2))) _Noreturn void real_give_up(const char *format, ...);
+[[noreturn]] __attribute__((format(printf, 1, 2))) void real_give_up(const char *format, ...);
 
 #endif

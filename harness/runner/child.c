@@ -61,7 +61,7 @@ void child_append_said(const struct child *child, struct buffer *to) {
     output_read_back(child->error_file, SAID_BYTES_MAX, to);
 }
 
-static _Noreturn void serve(struct child *child) {
+[[noreturn]] static void serve(struct child *child) {
     uint64_t job;
     dup2(child->error_file, STDERR_FILENO);
     prctl(PR_SET_PDEATHSIG, SIGKILL);

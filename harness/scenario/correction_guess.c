@@ -6,10 +6,8 @@
     {"expect", keys, "objectives: [{within: $, at_least: " share "}]", .why = OBJECTIVE}, {        \
         "objectives", keys, "within: $, at_least: " share, .why = OBJECTIVE                        \
     }
-#define KIND(guesses, instead)                                                                     \
-    { "faults", "kind", "kind: " instead, .values = (guesses) }
-#define RENAME(mappings, keys, key)                                                                \
-    { mappings, keys, key ": $", .why = "it is called " key }
+#define KIND(guesses, instead) {"faults", "kind", "kind: " instead, .values = (guesses)}
+#define RENAME(mappings, keys, key) {mappings, keys, key ": $", .why = "it is called " key}
 
 static const char OBJECTIVE[] =
     "write an objective: the share of requests that are answered in time";

@@ -12,8 +12,6 @@
 #ifndef DUNLIN_HARNESS_EXPECTED_REPLY_H
 #define DUNLIN_HARNESS_EXPECTED_REPLY_H
 
-#include <stdbool.h>
-
 bool expected_reply_is_valid(const char *expected);
 bool expected_reply_matches(const char *expected, const char *answer);
 

@@ -30,7 +30,7 @@ enum { HOST_SENDER = HOST_MARKED - 1 }; /* the same for "sender" */
 enum { HOST_MASTER = HOST_SENDER - 1 }; /* ... and for "master", until the fault begins */
 
 /* Besides nodes and clients, a run has eight hosts at most: see scenario_host_count(). */
-_Static_assert(SCENARIO_NODES_MAX + SCENARIO_CLIENTS_MAX + 8 <= HOST_MASTER, "every host fits");
+static_assert(SCENARIO_NODES_MAX + SCENARIO_CLIENTS_MAX + 8 <= HOST_MASTER, "every host fits");
 
 struct host_set {
     uint64_t words[HOST_SET_WORDS];

@@ -11,8 +11,6 @@
 #include "engine/base/bytes.h"
 #include "engine/base/list.h"
 
-#include <stdbool.h>
-
 #define KNOWN_FAILURES_KEY "known_failures"
 
 /* What a YAML file beside the scenarios may be. A file with a mistake counts as a scenario, so that

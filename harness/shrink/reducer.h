@@ -11,7 +11,6 @@
 #ifndef DUNLIN_HARNESS_REDUCER_H
 #define DUNLIN_HARNESS_REDUCER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef bool reducer_holds(void *context, const bool *gone);

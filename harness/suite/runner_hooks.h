@@ -8,8 +8,6 @@
 #ifndef DUNLIN_HARNESS_RUNNER_HOOKS_H
 #define DUNLIN_HARNESS_RUNNER_HOOKS_H
 
-#include <stdbool.h>
-
 /* Writes the hooks, and sets what runners need even without them. If it fails, stderr says why. */
 bool runner_hooks_prepare(const char *directory);
 /* Changes this process's environment for good. `only` has a name on each line.

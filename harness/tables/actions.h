@@ -7,7 +7,6 @@
 #ifndef DUNLIN_HARNESS_ACTIONS_H
 #define DUNLIN_HARNESS_ACTIONS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum client_action_trait {

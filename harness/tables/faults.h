@@ -10,8 +10,6 @@
 #ifndef DUNLIN_HARNESS_FAULTS_H
 #define DUNLIN_HARNESS_FAULTS_H
 
-#include <stdbool.h>
-
 /* Keys of a fault in a scenario. One that the kind does not have is an error, so that it is not
  * silently ignored. */
 enum fault_key {

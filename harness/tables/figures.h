@@ -11,7 +11,6 @@
 
 #include "sim/base/meter.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* X(enumerator, name). The first part is counted per group of clients too. */

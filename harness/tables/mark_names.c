@@ -5,7 +5,7 @@
 
 enum { MARK_NAME_SIZE = 48 };
 
-#define MARK_NAME_FITS(name, meaning) _Static_assert(sizeof #name <= MARK_NAME_SIZE, #name);
+#define MARK_NAME_FITS(name, meaning) static_assert(sizeof #name <= MARK_NAME_SIZE, #name);
 MARKS(MARK_NAME_FITS)
 
 const char *mark_name(enum mark mark) {

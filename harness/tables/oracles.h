@@ -7,8 +7,6 @@
 #ifndef DUNLIN_HARNESS_ORACLES_H
 #define DUNLIN_HARNESS_ORACLES_H
 
-#include <stdbool.h>
-
 /* X(enumerator, name, what is done with it where a scenario says nothing) */
 #define ORACLES(X)                                                                                 \
     X(CONVERGENCE, convergence, CHECKED)                                                           \

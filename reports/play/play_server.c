@@ -29,7 +29,7 @@ struct site {
     char root[ROOT_SIZE + 1]; /* "/TOKEN/" */
 };
 
-static _Noreturn void run_in_child(struct bytes request, int answer, int messages) {
+[[noreturn]] static void run_in_child(struct bytes request, int answer, int messages) {
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
     (void)setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
     (void)setrlimit(RLIMIT_CPU, &(struct rlimit){RUN_SECONDS_MAX, RUN_SECONDS_MAX + 1});

@@ -6,8 +6,6 @@
 #ifndef DUNLIN_REPORTS_TOUR_H
 #define DUNLIN_REPORTS_TOUR_H
 
-#include <stdbool.h>
-
 /* The directory must exist. Returns false after a message if a run fails or a write does. */
 bool tour_write(const char *directory);
 

@@ -7,8 +7,6 @@
 #ifndef DUNLIN_MUTANT_SWITCH_H
 #define DUNLIN_MUTANT_SWITCH_H
 
-#include <stdbool.h>
-
 /* Also notes that the run has provoked this mutant, if the two values differ. */
 bool mutant_choose(unsigned number, bool sound, bool mutated);
 

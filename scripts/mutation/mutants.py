@@ -168,7 +168,7 @@ class Finder:
 
 def body_of(root: Path, path: str, function: str) -> Node | None:
     """clang prints each declaration whose name contains the filter."""
-    dump = subprocess.run(["clang", "-std=c17", "-I.", "-fsyntax-only", "-w", "-Xclang",
+    dump = subprocess.run(["clang-22", "-std=c23", "-I.", "-fsyntax-only", "-w", "-Xclang",
                            "-ast-dump=json", "-Xclang", f"-ast-dump-filter={function}", path],
                           cwd=root, check=True, text=True, stdout=subprocess.PIPE).stdout
     while dump := dump.lstrip():

@@ -20,8 +20,6 @@
 #include "server/client/connect_options.h"
 #include "server/client/replies.h"
 
-#include <stdbool.h>
-
 #define CLIENT_DEFAULT_ADDRESS "127.0.0.1:7000"
 #define ADDRESS_HELP "a node's client port (default " CLIENT_DEFAULT_ADDRESS ")"
 

@@ -6,7 +6,7 @@
 enum { CALLS_PER_LOOK = 64 };
 
 /* With other models, the C library allocates this at its first use, and aborts without memory. */
-static _Thread_local struct {
+static thread_local struct {
     unsigned calls;
     bool is_blocked;
 } thread __attribute__((tls_model("initial-exec")));

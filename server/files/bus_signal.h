@@ -10,8 +10,6 @@
 #ifndef DUNLIN_SERVER_BUS_SIGNAL_H
 #define DUNLIN_SERVER_BUS_SIGNAL_H
 
-#include <stdbool.h>
-
 /* Reading the signal mask is a system call, which the mapping is there to save. So the mask is read
  * at a thread's first call, and then at every 64th. */
 bool bus_signal_is_blocked(void);

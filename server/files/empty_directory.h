@@ -6,8 +6,6 @@
 #ifndef DUNLIN_SERVER_EMPTY_DIRECTORY_H
 #define DUNLIN_SERVER_EMPTY_DIRECTORY_H
 
-#include <stdbool.h>
-
 /* On false, errno is set: to ENOTEMPTY if the directory holds anything else. */
 bool directory_is_empty(const char *path);
 /* False if it is empty, or does not exist. */

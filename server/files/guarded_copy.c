@@ -19,7 +19,7 @@ static struct sigaction before;
 static uintptr_t page_size;
 /* The copy under way on this thread. The handler may not be the first to touch it: other models of
  * thread-local memory would allocate it then. */
-static _Thread_local struct copy *volatile copying __attribute__((tls_model("initial-exec")));
+static thread_local struct copy *volatile copying __attribute__((tls_model("initial-exec")));
 
 /* The kernel may name the beginning of the page only. */
 static bool is_within(uintptr_t address, uintptr_t from, size_t size) {

@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-_Static_assert(FLT_EVAL_METHOD == 0 && DBL_MANT_DIG == 53, "a sum must be rounded only once");
+static_assert(FLT_EVAL_METHOD == 0 && DBL_MANT_DIG == 53, "a sum must be rounded only once");
 
 /* The exact digits of any double fit. */
 enum { WORD_BYTES_MAX = 1100 };

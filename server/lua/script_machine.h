@@ -22,8 +22,8 @@
 #include <lua.h>
 #include <setjmp.h>
 
-_Static_assert(LUA_VERSION_NUM == 501,
-               "Redis's dialect, and the one whose order of pairs() is fixed");
+static_assert(LUA_VERSION_NUM == 501,
+              "Redis's dialect, and the one whose order of pairs() is fixed");
 
 struct script_machine {
     lua_State *lua; /* in the heap */
@@ -65,7 +65,7 @@ void script_heap_trim(void);
 
 /* --- script_meter.c --------------------------------------------------------------------------- */
 
-_Noreturn void script_stop(enum script_end end);
+[[noreturn]] void script_stop(enum script_end end);
 void script_charge(uint64_t steps);
 /* The steps that one instruction costs, given the longest string and the heap's present size. */
 uint64_t script_instruction_steps(void);

@@ -3,11 +3,10 @@
 #include "server/last_words.h"
 
 #include <malloc.h>
-#include <stdalign.h>
 #include <stdlib.h>
 #include <string.h>
 
-_Static_assert(sizeof(struct host_memory_block) % alignof(max_align_t) == 0,
+static_assert(sizeof(struct host_memory_block) % alignof(max_align_t) == 0,
                "what follows the header is aligned");
 
 /* Pages that were never touched are no reserve: the kernel has only promised them. */
@@ -16,7 +15,7 @@ enum { MAPPED_FROM = 32 << 20, PAGES_KEPT = 64 << 20 };
 
 static bool (*free_some)(void);
 /* Of a model that costs one load, in a shared library, too. */
-static _Thread_local struct host_memory_pool *entered __attribute__((tls_model("initial-exec")));
+static thread_local struct host_memory_pool *entered __attribute__((tls_model("initial-exec")));
 
 void host_memory_enter(struct host_memory_pool *pool) {
     CHECK(entered == NULL);
@@ -94,7 +93,7 @@ static bool give_up_reserve(void) {
     return had_reserve;
 }
 
-static _Noreturn void end(size_t wanted) {
+[[noreturn]] static void end(size_t wanted) {
     struct host_memory_pool *pool = entered;
     if (pool == NULL) {
         last_words("out of memory: %zu bytes are not to be had", wanted);

@@ -31,7 +31,6 @@
 #include "engine/base/memory.h"
 
 #include <setjmp.h>
-#include <stdbool.h>
 
 enum { HOST_MEMORY_EXIT = 71 }; /* the exit code: an operating system resource is spent */
 

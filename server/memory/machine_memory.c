@@ -3,7 +3,6 @@
 #include "engine/base/min_max.h"
 
 #include <sched.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/resource.h>

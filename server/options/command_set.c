@@ -56,7 +56,7 @@ static bool suggest(const struct command_set *set, const char *word) {
 }
 
 /* An option's value is left out, because it may be a password. */
-static _Noreturn void refuse(const struct command_set *set, const char *word) {
+[[noreturn]] static void refuse(const struct command_set *set, const char *word) {
     (void)fprintf(stderr, "%.*s: '%.*s' is not a command; ", (int)strcspn(set->name, " "),
                   set->name, (int)strcspn(word, "="), word);
     if (word[0] == '-')

@@ -1,6 +1,5 @@
 #include "server/plan/amounts.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 
 struct amount amount_of_bytes(uint64_t bytes) {

@@ -3,7 +3,7 @@
 #include "engine/base/min_max.h"
 #include "engine/base/text.h"
 
-_Static_assert(KEYSPACE_ADDED == 6, "if the new setting is a guarantee, compare and combine it");
+static_assert(KEYSPACE_ADDED == 6, "if the new setting is a guarantee, compare and combine it");
 
 static bool loses_replicas(const struct keyspace_config *now, const struct keyspace_config *next) {
     return next->n < now->n ||

@@ -26,7 +26,7 @@ struct chunk {
     uint64_t hash_is_known;
     uint8_t data[];
 };
-_Static_assert(offsetof(struct chunk, data) % 16 == 0, "data is aligned");
+static_assert(offsetof(struct chunk, data) % 16 == 0, "data is aligned");
 
 /* The zero value is an empty pool. */
 struct chunk_pool {

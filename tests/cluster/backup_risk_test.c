@@ -144,8 +144,7 @@ static void check_all(const struct situation *situations, size_t count) {
     {                                                                                              \
         .members = letters, .keyspace = { __VA_ARGS__ }                                            \
     }
-#define RISKY(letters, ...)                                                                        \
-    { .members = letters, .keyspace = {__VA_ARGS__}, .is_at_risk = true }
+#define RISKY(letters, ...) {.members = letters, .keyspace = {__VA_ARGS__}, .is_at_risk = true}
 
 static void fewer_than_w_replicas_may_be_absent(void **state) {
     (void)state;

@@ -39,7 +39,7 @@ static inline bool golden_matches(const char *name, uint32_t version, struct byt
     char *kept = golden_line(buffer_bytes(&made));
     for (size_t i = 0; i < 2 * encoded.size; i++)
         buffer_put_u8(&made,
-                      (uint8_t) "0123456789abcdef"[encoded.data[i / 2] >> (i % 2 ? 0 : 4) & 15]);
+                      (uint8_t)"0123456789abcdef"[encoded.data[i / 2] >> (i % 2 ? 0 : 4) & 15]);
     text_append(&made, "\n");
     bool matches = kept != NULL && bytes_equal(bytes_of_text(kept), buffer_bytes(&made));
     if (!matches)

@@ -8,7 +8,7 @@
 #include "engine/cluster/peer_message.h"
 #include "engine/placement/key_places.h"
 
-_Static_assert((int)MAP_KEYSPACES_MAX <= (int)KEY_PLACES_KEYSPACES_MAX, "all get their places");
+static_assert((int)MAP_KEYSPACES_MAX <= (int)KEY_PLACES_KEYSPACES_MAX, "all get their places");
 
 struct cluster_map {
     struct buffer bytes; /* the texts of the contents lie here */

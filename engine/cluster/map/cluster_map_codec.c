@@ -4,7 +4,7 @@
 #include "engine/base/memory.h"
 
 enum { FORMAT_FIRST = 1, CHECK_SIZE = 4, OWNER_COUNT_BITS = 4 };
-_Static_assert(MAP_OWNERS_MAX == (1 << OWNER_COUNT_BITS) - 1, "any count in the bits is valid");
+static_assert(MAP_OWNERS_MAX == (1 << OWNER_COUNT_BITS) - 1, "any count in the bits is valid");
 
 enum keyspace_flag {
     FLAG_SLOPPY = 1,
@@ -270,7 +270,7 @@ static enum quorum_place take_quorum_place(struct reader *from, int number) {
 }
 
 static void take_former(struct reader *from, struct plain_terms *former) {
-    _Static_assert(sizeof *former == 11, "the map has these bytes in their order");
+    static_assert(sizeof *former == 11, "the map has these bytes in their order");
     for (size_t i = 0; i < sizeof *former; i++)
         ((uint8_t *)former)[i] = reader_u8(from);
     from->failed |= former->n == 0 || (former->sloppy | former->strict | former->siblings) > 1 ||

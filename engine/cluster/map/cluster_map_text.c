@@ -68,10 +68,10 @@ static void append_newcomer(struct buffer *to, const struct map_member *member) 
 }
 
 void map_describe_change(const struct map_change *change, struct buffer *to) {
-    static const char *const VERBS[] = {
-        [MAP_ADD] = "add ",          [MAP_REMOVE] = "remove ",  [MAP_REPLACE] = "replace ",
-        [MAP_WEIGHT] = "weight of ", [MAP_PLACE] = "place of ", [MAP_KEYSPACE] = "keyspace ",
-        [MAP_GIVE_UP] = "give up "};
+    static const char *const VERBS[] = {[MAP_ADD] = "add ",         [MAP_REMOVE] = "remove ",
+                                        [MAP_REPLACE] = "replace ", [MAP_WEIGHT] = "weight of ",
+                                        [MAP_PLACE] = "place of ",  [MAP_KEYSPACE] = "keyspace ",
+                                        [MAP_GIVE_UP] = "give up "};
     text_append(to, VERBS[change->kind]);
     if (change->kind == MAP_KEYSPACE) {
         map_describe_keyspace(&change->keyspace, to);

@@ -2,7 +2,7 @@
 
 enum { TYPE_HAS_WINDOWS = 0x80 };
 enum { HEAD_SIZE_MAX = 1 + 4 * VARINT_BYTES_MAX + sizeof(uint64_t) };
-_Static_assert(sizeof(struct body_share) == 32, "a share is stored as it lies in memory");
+static_assert(sizeof(struct body_share) == 32, "a share is stored as it lies in memory");
 
 static size_t share_size(bool has_windows) {
     return has_windows ? sizeof(struct body_share) : offsetof(struct body_share, until);

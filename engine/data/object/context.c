@@ -8,7 +8,7 @@ enum {
     CONTEXT_BYTES_MAX = 1 + 2 + VECTOR_ENTRIES_MAX * (8 + 10) + 2 +
                         VECTOR_GAPS_MAX * (2 + 10 + 10) + 8 + 8 + CONTEXT_SEAL_SIZE,
 };
-_Static_assert((CONTEXT_BYTES_MAX + 2) / 3 * 4 <= CONTEXT_TEXT_MAX, "the longest token fits");
+static_assert((CONTEXT_BYTES_MAX + 2) / 3 * 4 <= CONTEXT_TEXT_MAX, "the longest token fits");
 
 static const char DIGITS[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 

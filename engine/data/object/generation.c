@@ -1,5 +1,7 @@
 #include "engine/data/object/generation.h"
 
+#include <stdckdint.h>
+
 #include "engine/data/object/body.h"
 
 /* --- integers --------------------------------------------------------------------------------- */
@@ -242,7 +244,7 @@ enum update_status updater_increment(struct updater *updater, int64_t delta, int
     int64_t shown;
     if (!counter_parse(value_plus(survey.winner, survey.added, digits), &shown))
         return UPDATE_NOT_INTEGER;
-    if (__builtin_add_overflow(shown, delta, sum))
+    if (ckd_add(sum, shown, delta))
         return UPDATE_OVERFLOW;
     struct body body = body_of(survey.winner->body);
     record(updater, &object->siblings[survey.winner - object->siblings], &body, (uint64_t)delta);

@@ -9,7 +9,6 @@
 #ifndef DUNLIN_NODE_FAREWELL_H
 #define DUNLIN_NODE_FAREWELL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct node;

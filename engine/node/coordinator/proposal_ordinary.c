@@ -8,10 +8,12 @@
  * A linearizable key is dated anew in each round. Here that would put the value above plain writes
  * that the round has not seen, and a failed SET NX would undo the holder's DEL. */
 #include "engine/base/mark.h"
+
 #include "engine/base/min_max.h"
 #include "engine/data/object/revision.h"
 #include "engine/node/coordinator/proposal_internal.h"
 #include "engine/redis/key_runner.h"
+#include <stdckdint.h>
 
 enum { PASSES_WITHOUT_LEAD = 2, LONGEST_LEAD_DIVISOR = 8 /* of request_timeout */ };
 
@@ -119,7 +121,7 @@ static enum mint_outcome note_passed(struct node *node, struct request *proposal
 
 static void add_effect(struct update_run *net, const struct update_run *run) {
     net->state = run->state;
-    net->replaces |= run->replaces || __builtin_add_overflow(net->sum, run->sum, &net->sum);
+    net->replaces |= run->replaces || ckd_add(&net->sum, net->sum, run->sum);
     net->adds |= run->adds;
     net->sets_deadline |= run->sets_deadline;
 }

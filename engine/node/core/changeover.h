@@ -17,7 +17,6 @@
 #ifndef DUNLIN_NODE_CHANGEOVER_H
 #define DUNLIN_NODE_CHANGEOVER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum changeover_stage {

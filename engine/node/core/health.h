@@ -13,7 +13,6 @@
 
 #include "engine/base/check.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* From worst to best. Notices between nodes carry STALLED, READS_ONLY and SLOW as these numbers. */

@@ -31,8 +31,6 @@
 #include "engine/base/deadlines.h"
 #include "engine/node/core/bulk_rate.h"
 
-#include <stdbool.h>
-
 #define TASK_GROUPS(X)                                                                             \
     X(FLUSH, "flush")                                                                              \
     X(COMPACTION, "compaction")                                                                    \

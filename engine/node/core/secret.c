@@ -4,7 +4,7 @@
 #include <nettle/memops.h>
 #include <nettle/sha2.h>
 
-_Static_assert(SHA256_BYTES == SHA256_DIGEST_SIZE, "a digest is kept whole");
+static_assert(SHA256_BYTES == SHA256_DIGEST_SIZE, "a digest is kept whole");
 
 struct sha256 sha256_of(struct bytes bytes) {
     struct sha256_ctx context;

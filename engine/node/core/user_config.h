@@ -17,8 +17,7 @@ enum user_right {
     RIGHT_SCRIPTING = 8,
     RIGHTS_ALL = 15
 };
-#define USER_RIGHT_NAMES                                                                           \
-    { "read", "write", "admin", "scripting" }
+#define USER_RIGHT_NAMES {"read", "write", "admin", "scripting"}
 enum { USER_RIGHT_COUNT = 4 }; /* name i is that of the right 1 << i */
 
 struct user_config {

@@ -18,8 +18,6 @@
 
 #include "engine/base/units.h"
 
-#include <stdbool.h>
-
 enum exchange_purpose {
     EXCHANGE_COMPARES_SOME,
     EXCHANGE_COMPARES_ALL,

@@ -27,7 +27,7 @@ bool tree_read_numbers(struct reader *from, uint32_t *numbers, uint32_t most, ui
 
 void tree_sum_up_leaves(const struct node *node, const uint32_t *trees, uint32_t count,
                         struct difference *sums) {
-    _Static_assert((int)DIFFERENCE_ROW == MERKLE_LEAVES, "the leaves of a tree are one row");
+    static_assert((int)DIFFERENCE_ROW == MERKLE_LEAVES, "the leaves of a tree are one row");
     difference_begin(sums, count, EXCHANGE_SUMS_MAX);
     for (uint32_t i = 0; i < count; i++) {
         const uint64_t *leaves = tree_leaves(node, trees[i]);

@@ -4,7 +4,7 @@
 #include "engine/data/entry_key.h"
 #include "engine/node/replica/replica_state.h"
 
-_Static_assert((int)DATABASES_MAX == (int)STORE_SUBTOTALS, "each database has a subtotal");
+static_assert((int)DATABASES_MAX == (int)STORE_SUBTOTALS, "each database has a subtotal");
 
 enum { RETRY_MILLISECONDS = 10 };
 

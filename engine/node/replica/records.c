@@ -2,7 +2,7 @@
 
 #include "engine/base/bits.h"
 
-_Static_assert((int)NODE_RECORD_COUNT - 1 <= (int)STORE_BATCH_MAX, "all others fit into one batch");
+static_assert((int)NODE_RECORD_COUNT - 1 <= (int)STORE_BATCH_MAX, "all others fit into one batch");
 
 /* No other record depends on the positions, so they can wait for the next batch. */
 static uint32_t next_batch(const struct records *records) {

@@ -9,8 +9,6 @@
 
 #include "engine/base/units.h"
 
-#include <stdbool.h>
-
 struct node;
 
 const struct trust *replica_trust(const struct node *node);

@@ -3,7 +3,7 @@
 #include "engine/base/memory.h"
 #include "engine/store/table/tables.h"
 
-_Static_assert(sizeof(struct block) <= BLOCK_ROOM_BEHIND, "unpacked contents need not move");
+static_assert(sizeof(struct block) <= BLOCK_ROOM_BEHIND, "unpacked contents need not move");
 
 void block_pool_deinit(struct block_pool *pool) {
     CHECK(pool->count == 0 && pool->bytes == 0);
@@ -21,7 +21,7 @@ static struct buffer take_spare(struct block_pool *pool, uint32_t index) {
 }
 
 static size_t aligned(size_t size) {
-    return (size + _Alignof(struct block) - 1) / _Alignof(struct block) * _Alignof(struct block);
+    return (size + alignof(struct block) - 1) / alignof(struct block) * alignof(struct block);
 }
 
 static bool fits(size_t capacity, size_t size) {

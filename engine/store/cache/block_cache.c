@@ -14,7 +14,7 @@ enum { SMALL_DIVISOR = 10, PROMOTION_USES = 1, USES_MAX = 3 };
 /* Tables are made for blocks of so many bytes; smaller ones make them grow. */
 enum { EXPECTED_BLOCK_BYTES = 4096, EXPECTED_BLOCKS_MAX = 1 << 20 };
 
-_Static_assert(sizeof(struct block_slot) + 4 * sizeof(uint32_t) + 4 * sizeof(struct block_ghost) +
+static_assert(sizeof(struct block_slot) + 4 * sizeof(uint32_t) + 4 * sizeof(struct block_ghost) +
                        sizeof(struct block) + BLOCK_SLACK <=
                    BLOCK_CACHE_OVERHEAD,
                "a block's charge covers what names it");

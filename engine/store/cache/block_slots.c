@@ -9,7 +9,7 @@ enum {
     TABLE_SIZE_MIN = 64,
     LINE_SIZE = sizeof(struct block_slot),
 };
-_Static_assert((int)BLOCK_SLOTS_MAX <= (int)NUMBER_MASK, "a number leaves room for eight bits");
+static_assert((int)BLOCK_SLOTS_MAX <= (int)NUMBER_MASK, "a number leaves room for eight bits");
 
 uint64_t block_slots_hash(uint64_t file, uint64_t offset) {
     uint64_t mixed = (offset ^ file * 0x9e3779b97f4a7c15u) * 0xd6e8feb86659fd93u;

@@ -33,7 +33,7 @@ struct block_slot {
     uint8_t queue;
     uint8_t uses; /* since it entered its queue */
 };
-_Static_assert(sizeof(struct block_slot) == 64, "a slot is one cache line");
+static_assert(sizeof(struct block_slot) == 64, "a slot is one cache line");
 
 struct block_slots {
     uint32_t *table;     /* a slot's number, and the top bits of its name's hash; 0: empty */

@@ -4,7 +4,7 @@
 #include "engine/base/prefetch.h"
 
 enum { TAG_BITS = 28, TAG_MASK = (1 << TAG_BITS) - 1, CAPACITY_MIN = 8 };
-_Static_assert(TAG_BITS + ROW_ADDRESS_BITS < 64, "a slot holds an address plus 1, and a tag");
+static_assert(TAG_BITS + ROW_ADDRESS_BITS < 64, "a slot holds an address plus 1, and a tag");
 
 void row_index_init(struct row_index *index, uint32_t shard_count) {
     CHECK(shard_count > 0);

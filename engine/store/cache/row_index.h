@@ -13,7 +13,6 @@
 #ifndef DUNLIN_STORE_ROW_INDEX_H
 #define DUNLIN_STORE_ROW_INDEX_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct row_shard {

@@ -6,9 +6,9 @@
 #include "engine/store/store_prefetch.h"
 
 enum { MEMTABLE_CACHED_BYTES = 512 << 10 };
-_Static_assert((int)STORE_PREFETCH_MAX <= (int)TABLE_QUERIES_MAX &&
-                   (int)STORE_PREFETCH_MAX <= (int)RADIX_PREFETCH_MAX,
-               "the keys go through each stage together");
+static_assert((int)STORE_PREFETCH_MAX <= (int)TABLE_QUERIES_MAX &&
+                  (int)STORE_PREFETCH_MAX <= (int)RADIX_PREFETCH_MAX,
+              "the keys go through each stage together");
 
 bool store_gains_by_prefetch(const struct store *store) {
     return store->live->phase == STORE_PHASE_SERVING &&

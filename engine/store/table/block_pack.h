@@ -16,7 +16,7 @@
 #include "engine/store/table/table.h"
 
 /* The type byte is the number of the compression. */
-_Static_assert(COMPRESSION_NONE == 0 && COMPRESSION_LZ4 == 1 && COMPRESSION_ZSTD == 2,
+static_assert(COMPRESSION_NONE == 0 && COMPRESSION_LZ4 == 1 && COMPRESSION_ZSTD == 2,
                "these numbers lie in files");
 
 /* A compressed block must save at least 1 / BLOCK_SAVING_DIVISOR of its contents. */

@@ -3,8 +3,8 @@
 #include "engine/base/prefetch.h"
 
 enum { LINE_BITS_LOG2 = 9, LINE_BIT_MASK = (1 << LINE_BITS_LOG2) - 1 };
-_Static_assert(1 << LINE_BITS_LOG2 == BLOOM_LINE_SIZE * 8, "nine bits name a bit of a line");
-_Static_assert(BLOOM_PROBES_MAX *LINE_BITS_LOG2 <= 64, "one hash has bits for every probe");
+static_assert(1 << LINE_BITS_LOG2 == BLOOM_LINE_SIZE * 8, "nine bits name a bit of a line");
+static_assert(BLOOM_PROBES_MAX *LINE_BITS_LOG2 <= 64, "one hash has bits for every probe");
 
 /* Fibonacci hashing: scales the high half of the hash to the lines without a division. */
 static inline uint32_t line_of(uint64_t hash, uint32_t line_count) {

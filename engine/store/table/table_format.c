@@ -9,7 +9,7 @@
  * 24  size of properties u64     56  magic
  * 32  number of partitions u32                                       */
 enum { FOOTER_CHECKED_SIZE = 48 };
-_Static_assert(FOOTER_CHECKED_SIZE + 8 + TABLE_MAGIC_SIZE == TABLE_FOOTER_SIZE,
+static_assert(FOOTER_CHECKED_SIZE + 8 + TABLE_MAGIC_SIZE == TABLE_FOOTER_SIZE,
                "the footer is full");
 
 static const uint8_t TABLE_MAGIC[TABLE_MAGIC_SIZE] = {'d', 'u', 'n', 'l', 'i', 'n', 'T', 'B'};

@@ -16,8 +16,6 @@
 #include "engine/base/event.h"
 #include "engine/base/id_map.h"
 
-#include <stdbool.h>
-
 struct store;
 struct disk_wait;
 

@@ -13,10 +13,10 @@ enum {
     /* A written byte then costs about five of work. */
     GARBAGE_SCORE_MAX = 1530,
 };
-_Static_assert(BACKLOG_COMPACTION_SLOWS - STEADY_APART_MAX > (int)COMPACTION_SCORE_FULL &&
-                   BACKLOG_ONE == (int)COMPACTION_SCORE_FULL,
-               "writers wait only for work that is due");
-_Static_assert(STORE_BACKLOG_FULL == (int)THROTTLE_PRESSURE_FULL, "one scale for both");
+static_assert(BACKLOG_COMPACTION_SLOWS - STEADY_APART_MAX > (int)COMPACTION_SCORE_FULL &&
+                  BACKLOG_ONE == (int)COMPACTION_SCORE_FULL,
+              "writers wait only for work that is due");
+static_assert(STORE_BACKLOG_FULL == (int)THROTTLE_PRESSURE_FULL, "one scale for both");
 
 /* Where a value lies between two bounds, from 0 to STORE_BACKLOG_FULL. */
 static uint32_t share_of(uint64_t value, uint64_t from, uint64_t to) {

@@ -27,7 +27,7 @@ struct roles;
 struct rises {
     struct rise {
         uint64_t at, value;
-    } * items; /* a list (list.h) */
+    } *items; /* a list (list.h) */
     uint32_t count, capacity;
 };
 

@@ -105,7 +105,7 @@ struct backed_up {
     struct backed_up_generation {
         const struct generation *generation;
         struct holding holding;
-    } * items;
+    } *items;
     uint32_t count, capacity;
 };
 

@@ -43,7 +43,7 @@ struct key_series {
     struct {
         uint32_t id;
         struct shown met;
-    } * recent;
+    } *recent;
 };
 
 /* What the clocks of a linearizable key's owners showed when they ran its updates, in order. */

@@ -15,7 +15,6 @@
 
 #include "engine/base/list.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Items are numbered from 0. Where a field names one, it is its number plus one, and 0 is none. */
@@ -23,12 +22,12 @@ struct matching {
     struct seeker {
         LIST_OF(uint32_t) fits;
         uint32_t partner;
-    } * seekers;
+    } *seekers;
     struct partner {
         uint32_t taken_by;
         uint32_t wanted_by; /* in the search for `search` */
         uint32_t search;
-    } * partners;
+    } *partners;
     uint32_t seeker_count;
     LIST_OF(uint32_t) queue;
 };

@@ -17,7 +17,6 @@
 #ifndef DUNLIN_HARNESS_REGISTER_ORDER_H
 #define DUNLIN_HARNESS_REGISTER_ORDER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define REGISTER_OPEN UINT32_MAX

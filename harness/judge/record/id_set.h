@@ -6,7 +6,6 @@
 #ifndef DUNLIN_HARNESS_ID_SET_H
 #define DUNLIN_HARNESS_ID_SET_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* More than the siblings that an object may hold. */

@@ -2,7 +2,6 @@
 #ifndef DUNLIN_HARNESS_SHOWN_H
 #define DUNLIN_HARNESS_SHOWN_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct shown {

@@ -12,7 +12,6 @@
 #ifndef DUNLIN_HARNESS_TREND_H
 #define DUNLIN_HARNESS_TREND_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { TREND_SAMPLES_MIN = 16 };

@@ -7,7 +7,6 @@
 #define DUNLIN_HARNESS_CLUSTER_PORTS_H
 
 #include <netinet/in.h>
-#include <stdbool.h>
 #include <stdlib.h>
 
 /* Gives the library the target and then the mapped ports. */

@@ -13,7 +13,6 @@
 #ifndef DUNLIN_HARNESS_PRELOAD_H
 #define DUNLIN_HARNESS_PRELOAD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <time.h>
 
@@ -31,7 +30,7 @@ void preload_find(void **function, const char *name);
 /* False in a child process, which keeps the machine's time. */
 bool preload_is_served(void);
 bool preload_is_main_thread(void);
-_Noreturn void preload_refuse(const char *what);
+[[noreturn]] void preload_refuse(const char *what);
 
 /* Virtual nanoseconds. */
 uint64_t preload_now(void);

@@ -82,7 +82,7 @@ bool preload_is_main_thread(void) {
     return preload_is_served() && pthread_equal(pthread_self(), main_thread);
 }
 
-_Noreturn void preload_refuse(const char *what) {
+[[noreturn]] void preload_refuse(const char *what) {
     struct time_request request = {.kind = TIME_REFUSES};
     (void)snprintf(
         request.text, sizeof request.text,

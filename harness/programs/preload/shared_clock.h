@@ -6,7 +6,6 @@
 #ifndef DUNLIN_HARNESS_SHARED_CLOCK_H
 #define DUNLIN_HARNESS_SHARED_CLOCK_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <time.h>
 

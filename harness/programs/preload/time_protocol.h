@@ -44,7 +44,7 @@ struct passed_descriptor {
     size_t size;
     int level, type, descriptor;
 };
-_Static_assert(sizeof(struct passed_descriptor) == CMSG_SPACE(sizeof(int)), "as in cmsg(3)");
+static_assert(sizeof(struct passed_descriptor) == CMSG_SPACE(sizeof(int)), "as in cmsg(3)");
 
 static inline struct passed_descriptor passed_descriptor_of(int descriptor) {
     return (struct passed_descriptor){CMSG_LEN(sizeof(int)), SOL_SOCKET, SCM_RIGHTS, descriptor};

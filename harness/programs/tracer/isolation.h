@@ -8,7 +8,6 @@
 #ifndef DUNLIN_HARNESS_ISOLATION_H
 #define DUNLIN_HARNESS_ISOLATION_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Runs `attempt`, which cannot be undone, in a child process. */

@@ -14,7 +14,6 @@
 #define DUNLIN_HARNESS_PRIVATE_FILES_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 /* All are absolute paths of directories, or null. */
 struct private_files {

@@ -24,7 +24,7 @@ struct time_answer simulator_wait(uint64_t until) {
     return answer;
 }
 
-_Noreturn void simulator_refuse(const char *format, ...) {
+[[noreturn]] void simulator_refuse(const char *format, ...) {
     struct time_request request = {.kind = TIME_REFUSES};
     va_list arguments;
     va_start(arguments, format);

@@ -8,14 +8,12 @@
 
 #include "harness/programs/preload/time_protocol.h"
 
-#include <stdbool.h>
-
 /* Lets the world run until `until`, or until the world has news for the program. */
 struct time_answer simulator_wait(uint64_t until);
 /* Sends a request that has no answer, with a copy of `descriptor` unless that is -1. */
 void simulator_tell(struct time_request request, int descriptor);
 /* Ends the run. The text continues a sentence whose subject is the program. */
-__attribute__((format(printf, 1, 2))) _Noreturn void simulator_refuse(const char *format, ...);
+[[noreturn]] __attribute__((format(printf, 1, 2))) void simulator_refuse(const char *format, ...);
 /* Refuses with errno unless a step of the tracer's own has succeeded. */
 void simulator_require(bool has_succeeded, const char *step);
 

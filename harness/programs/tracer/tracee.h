@@ -10,7 +10,6 @@
 #define DUNLIN_HARNESS_TRACEE_H
 
 #include <signal.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/ptrace.h>
 #include <sys/stat.h>

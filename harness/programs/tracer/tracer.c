@@ -317,7 +317,7 @@ bool tracer_is_possible(void) {
     return is_possible;
 }
 
-static _Noreturn void become_program(char *const *words) {
+[[noreturn]] static void become_program(char *const *words) {
     setpgid(0, 0); /* a signal to its group must not hit the tracer */
 #ifdef __x86_64__
     prctl(PR_SET_TSC, (long)PR_TSC_SIGSEGV); /* Go seeds its scheduler from the cycle counter */
@@ -359,7 +359,7 @@ static void start(struct tracer *tracer) {
     tracer->busy_since = wall_nanoseconds();
 }
 
-_Noreturn void tracer_run(const struct tracer_setup *setup) {
+[[noreturn]] void tracer_run(const struct tracer_setup *setup) {
     struct tracer tracer = {.setup = setup};
     start(&tracer);
     for (;;) {

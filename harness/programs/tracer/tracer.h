@@ -38,6 +38,6 @@ struct tracer_setup {
 bool tracer_is_possible(void);
 /* Takes over this process, whose TIME_DESCRIPTOR leads to the simulator. The kernel kills all
  * traced processes when this process ends. */
-_Noreturn void tracer_run(const struct tracer_setup *setup);
+[[noreturn]] void tracer_run(const struct tracer_setup *setup);
 
 #endif

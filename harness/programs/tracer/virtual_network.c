@@ -130,7 +130,7 @@ static void name_address(const union socket_address *address, char *to, size_t s
                    socket_address_port(address));
 }
 
-static _Noreturn void refuse_server(const char *name, const char *advice) {
+[[noreturn]] static void refuse_server(const char *name, const char *advice) {
     simulator_refuse("connects to %s, a server outside the simulated cluster. " USE_WALL_TIME
                      ", or let the test start that server itself. If it is the test's Redis, %s",
                      name, advice);

@@ -1,5 +1,7 @@
 #include "harness/scenario/choices/scenario_shares.h"
 
+#include <stdckdint.h>
+
 #include "engine/base/decimal.h"
 #include "engine/base/quantity.h"
 
@@ -49,8 +51,8 @@ const char *shares_parse_chance(const char *text, uint32_t *per_million) {
         unit = MILLION;
     else if (strchr(text, '/') == NULL || !fraction_parse(bytes, &chance))
         return NO_CHANCE;
-    if (__builtin_mul_overflow(chance.whole, unit, &most) || chance.part > most ||
-        __builtin_mul_overflow(chance.part, MILLION, &scaled))
+    if (ckd_mul(&most, chance.whole, unit) || chance.part > most ||
+        ckd_mul(&scaled, chance.part, MILLION))
         return NO_CHANCE;
     *per_million = (uint32_t)(scaled / most);
     return chance.part > 0 && *per_million == 0 ? "is too small: the least chance is 1/1000000"

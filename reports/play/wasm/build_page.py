@@ -23,7 +23,7 @@ LINK = ("-O1 -sMODULARIZE -sEXPORT_NAME=createEngine -sINVOKE_RUN=0 -sALLOW_MEMO
         "-sMAXIMUM_MEMORY=2GB -sSTACK_SIZE=8MB -sEXPORTED_RUNTIME_METHODS=callMain,FS "
         "-sWASM_BIGINT -sDEFAULT_TO_CXX=0 -sPRINTF_LONG_DOUBLE -sDYNAMIC_EXECUTION=0 "
         "-sERROR_ON_UNDEFINED_SYMBOLS=0 -sWARN_ON_UNDEFINED_SYMBOLS=0 -Wno-version-check")
-OWN_FLAGS = "-std=c17 -D_GNU_SOURCE -fno-strict-aliasing -ffp-contract=off -include stdio.h"
+OWN_FLAGS = "-std=c23 -D_GNU_SOURCE -fno-strict-aliasing -ffp-contract=off -include stdio.h"
 TARGETS = re.compile(r"-o (\S*dunlin_(?:base|data|store|placement|cluster|resp|redis|lua|node|"
                      r"world|config|harness|recording|release|commit)\.dir/\S+)")
 # wasm_host.c replaces the first three. Only users' programs need the others, and play_run()

@@ -80,12 +80,12 @@ struct bench {
     uint32_t answered_in[SECONDS_MAX];
 };
 
-static _Noreturn void fail(const char *why) {
+[[noreturn]] static void fail(const char *why) {
     (void)fprintf(stderr, "bulk_bench: %s\n", why);
     exit(1);
 }
 
-static _Noreturn void usage(void) {
+[[noreturn]] static void usage(void) {
     (void)fputs(USAGE, stderr);
     exit(2);
 }

@@ -137,7 +137,7 @@ static void print_balance(const struct node *node, uint32_t nodes, uint32_t copi
 
 /* --- the run ---------------------------------------------------------------------------------- */
 
-static _Noreturn void give_up(struct bytes why, int code) {
+[[noreturn]] static void give_up(struct bytes why, int code) {
     (void)fprintf(stderr, "size_bench: %.*s\n", (int)why.size, (const char *)why.data);
     exit(code);
 }

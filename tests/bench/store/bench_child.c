@@ -8,7 +8,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-static _Noreturn void run_in_child(const struct bench_workload *workload,
+[[noreturn]] static void run_in_child(const struct bench_workload *workload,
                                    const struct bench_engine *engine,
                                    const struct bench_setup *setup, int to) {
     struct bench_result result = {.succeeded = false};

@@ -9,7 +9,6 @@
 #ifndef DUNLIN_TESTS_BENCH_BENCH_MEASURE_H
 #define DUNLIN_TESTS_BENCH_BENCH_MEASURE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct bench_usage {

@@ -18,7 +18,7 @@ static void append_tests(const struct test_timeline *tests, struct buffer *to) {
     for (uint32_t i = 0; i < tests->count; i++) {
         const struct test_section *section = &tests->items[i];
         append_format(to, "%s%c%s%.*s", i > 0 ? "|" : "", "?+-~"[section->result],
-                      section -> test.name, (int)section->test.namesakes, "'''");
+                      section->test.name, (int)section->test.namesakes, "'''");
     }
 }
 

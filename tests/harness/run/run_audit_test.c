@@ -12,7 +12,7 @@
 
 #include <cmocka.h>
 
-#define MILLISECONDS(count) ((uint64_t)(count)*1000000)
+#define MILLISECONDS(count) ((uint64_t)(count) * 1000000)
 
 /* Ten keys lie on n1 alone, and nothing but a read repairs them. */
 #define ONE_COPY(audit)                                                                            \

@@ -267,13 +267,13 @@ static void send_reply(struct step *step, enum proposer_stage stage, struct mode
 
 static void deliver_prepare(struct step *step) {
     struct model_attempt *attempt = &step->proposer->attempts[step->attempt];
-    attempt->prepares &= (uint16_t) ~(1U << step->where);
+    attempt->prepares &= (uint16_t)~(1U << step->where);
     send_reply(step, PROPOSER_PREPARING, prepare(step, attempt->value.ballot));
 }
 
 static void deliver_accept(struct step *step) {
     struct model_attempt *attempt = &step->proposer->attempts[step->attempt];
-    attempt->accepts &= (uint16_t) ~(1U << step->where);
+    attempt->accepts &= (uint16_t)~(1U << step->where);
     bool is_vote = accept_value(step, attempt->value);
     if (is_vote)
         sync_disk(step->node, &step->acceptor);

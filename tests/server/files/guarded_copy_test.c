@@ -204,7 +204,7 @@ struct copier {
 };
 
 static void *copy_until_told(void *argument) {
-    static _Thread_local uint8_t to[LARGE];
+    static thread_local uint8_t to[LARGE];
     struct copier *copier = argument;
     while (!atomic_load(&copier->is_over)) {
         bool is_right = guarded_copy(to, copier->memory, LARGE) == copier->is_there;

@@ -24,7 +24,7 @@ static struct bytes value_of(uint32_t number, char text[VALUE_SIZE]) {
 }
 
 /* Tells the number of each write that has returned, until it is killed. */
-static _Noreturn void write_on(uint32_t from, int tell) {
+[[noreturn]] static void write_on(uint32_t from, int tell) {
     char key[LIBRARY_KEY_SIZE], value[VALUE_SIZE];
     if (!library_store_try_open(&place))
         _exit(1);

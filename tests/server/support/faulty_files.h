@@ -18,7 +18,6 @@
 #ifndef DUNLIN_TESTS_FAULTY_FILES_H
 #define DUNLIN_TESTS_FAULTY_FILES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum faulty_call {

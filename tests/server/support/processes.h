@@ -3,7 +3,6 @@
 #define DUNLIN_TESTS_PROCESSES_H
 
 #include <hiredis/hiredis.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

@@ -17,7 +17,7 @@ enum {
     LARGE = 1 << 20, /* as large as the reserve */
 };
 
-_Thread_local struct scarce_memory scarce;
+thread_local struct scarce_memory scarce;
 
 static bool fails(size_t size) {
     if (scarce.no_large && size >= LARGE)

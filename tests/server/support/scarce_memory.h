@@ -14,6 +14,6 @@ struct scarce_memory {
     bool counts, no_large;
     uint64_t count, fail_at, failures;
 };
-extern _Thread_local struct scarce_memory scarce;
+extern thread_local struct scarce_memory scarce;
 
 #endif

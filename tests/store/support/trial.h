@@ -80,7 +80,7 @@ bool trial_run_counting(const struct trial_history *history, char failure[TRIAL_
                         uint64_t passed[MARK_COUNT]);
 
 /* For the files that implement trials. */
-_Noreturn void trial_fail(struct trial *trial, const char *format, ...)
+[[noreturn]] void trial_fail(struct trial *trial, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 /* Performs one disk operation, or lets time pass when only that helps. False when there is nothing
  * to do. */

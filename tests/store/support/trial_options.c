@@ -3,7 +3,7 @@
 #include "engine/base/text.h"
 
 enum { COMPRESSIONS = 3, COMPRESSIONS_ALL = 2187 /* 3 to the power of STORE_LEVELS */ };
-_Static_assert(STORE_LEVELS == 7, "each level is a digit");
+static_assert(STORE_LEVELS == 7, "each level is a digit");
 
 static const char *const NAMES[TRIAL_OPTION_COUNT] = {
 #define X(name, text) text,

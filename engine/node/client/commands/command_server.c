@@ -59,7 +59,7 @@ static uint32_t collect_settings(const struct session *session,
         {"timeout", NULL, whole_seconds(config->client_idle_timeout)},
         {"value-bytes-max", NULL, config->value_bytes_max},
     };
-    _Static_assert(sizeof all / sizeof all[0] <= SETTINGS_MAX, "every setting has room");
+    static_assert(sizeof all / sizeof all[0] <= SETTINGS_MAX, "every setting has room");
     memcpy(settings, all, sizeof all);
     return sizeof all / sizeof all[0];
 }

@@ -10,7 +10,7 @@ static const struct group_state *label_group(struct metric_writer *out,
 }
 
 void metric_write_backlogs(struct metric_writer *out, struct metric_sources *from) {
-    _Static_assert(BACKLOG_FULL == 1000, "a backlog is in thousandths");
+    static_assert(BACKLOG_FULL == 1000, "a backlog is in thousandths");
     for (uint32_t group = 0; group < GROUP_COUNT; group++)
         metric_decimal(out, label_group(out, from, group)->backlog, 3);
 }

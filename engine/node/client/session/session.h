@@ -33,7 +33,7 @@ enum {
     SESSION_NAME_MAX = 64,          /* of what a client calls itself */
     SESSION_TAG_BITS = 20,          /* of a tag, for the operation within its command */
 };
-_Static_assert(SESSION_ARGUMENTS_MAX <= 1 << SESSION_TAG_BITS, "each word can have an operation");
+static_assert(SESSION_ARGUMENTS_MAX <= 1 << SESSION_TAG_BITS, "each word can have an operation");
 
 enum {
     LARGE_READS_AT_ONCE = 16,

@@ -44,7 +44,7 @@ struct instant shedding_note_gone(struct shedding *shedding, struct duration tim
 /* With what a timely request takes, the client has its answer within the timeout. */
 struct duration shedding_patience(const struct shedding *shedding, struct duration timeout,
                                   struct instant now) {
-        bool is_overloaded = instant_before(now, shedding->overloaded_until);
+    bool is_overloaded = instant_before(now, shedding->overloaded_until);
     if (is_overloaded && instant_before(now, shedding->impatient_until))
         return (struct duration){timeout.nanoseconds / 32};
     bool is_short = is_overloaded && instant_before(now, shedding->short_until);

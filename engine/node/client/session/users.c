@@ -3,7 +3,7 @@
 #include "engine/node/core/node_config.h"
 #include "engine/redis/glob.h"
 
-_Static_assert((int)USER_PATTERN_BYTES_MAX <= (int)GLOB_BYTES_MAX, "every pattern can match");
+static_assert((int)USER_PATTERN_BYTES_MAX <= (int)GLOB_BYTES_MAX, "every pattern can match");
 
 static void add(struct users *users, const struct user_config *user) {
     struct bytes *patterns = arena_allocate(&users->memory, user->pattern_count * sizeof *patterns);

@@ -6,7 +6,6 @@
 #ifndef DUNLIN_NODE_UPDATE_OWNER_H
 #define DUNLIN_NODE_UPDATE_OWNER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct node;

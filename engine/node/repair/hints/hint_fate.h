@@ -13,8 +13,6 @@
 #ifndef DUNLIN_NODE_HINT_FATE_H
 #define DUNLIN_NODE_HINT_FATE_H
 
-#include <stdbool.h>
-
 /* The store's copy, compared with what the pass has read. */
 enum hint_copy { HINT_COPY_UNCHANGED, HINT_COPY_CHANGED, HINT_COPY_MISSING };
 enum hint_heirs { HEIRS_LACK_IT, HEIRS_HAVE_IT, HEIRS_REFUSE_IT };

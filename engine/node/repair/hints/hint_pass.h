@@ -86,8 +86,8 @@ struct hint_pass {
     bool was_resumed;
     uint32_t in_flight;
     uint64_t bytes_in_flight;
-    struct pace pace;        /* outlasts a pass, but not its link */
-    uint32_t window;         /* grows while answers come as soon as ever, so it builds no queue */
+    struct pace pace; /* outlasts a pass, but not its link */
+    uint32_t window;  /* grows while answers come as soon as ever, so it builds no queue */
     uint32_t slot_count;
     struct hint_slot *slots; /* hint_pass_take() may move them */
 };

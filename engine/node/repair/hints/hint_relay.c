@@ -10,8 +10,8 @@
 
 /* In the place of a request's number, beside that of the slot. */
 enum { PLACE_IS_RELAYED = 0x8000 };
-_Static_assert((int)HINT_WINDOW_MAX <= (int)PLACE_IS_RELAYED,
-               "a slot's place must leave that bit free");
+static_assert((int)HINT_WINDOW_MAX <= (int)PLACE_IS_RELAYED,
+              "a slot's place must leave that bit free");
 
 bool hint_relay_may_serve(const struct node *node, uint32_t member, uint32_t other) {
     struct bytes there = node->members[member].datacentre;

@@ -6,7 +6,7 @@
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica_state.h"
 
-_Static_assert((int)NODE_KEYSPACES_MAX <= (int)HOLES_KEYSPACES_MAX, "a bit for each keyspace");
+static_assert((int)NODE_KEYSPACES_MAX <= (int)HOLES_KEYSPACES_MAX, "a bit for each keyspace");
 
 void loss_add_member(struct node *node, uint32_t member) {
     CHECK(member == node->replica->loss.peers.count);

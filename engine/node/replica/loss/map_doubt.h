@@ -13,8 +13,6 @@
 #ifndef DUNLIN_NODE_MAP_DOUBT_H
 #define DUNLIN_NODE_MAP_DOUBT_H
 
-#include <stdbool.h>
-
 struct node;
 
 void map_doubt_set(struct node *node, bool doubts);

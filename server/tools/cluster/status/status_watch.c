@@ -74,7 +74,7 @@ static void show(const struct cluster_view *view) {
     free(text);
 }
 
-_Noreturn void status_watch(struct seeds *seeds, bool json) {
+[[noreturn]] void status_watch(struct seeds *seeds, bool json) {
     static char output[1 << 16];
     (void)setvbuf(stdout, output, _IOFBF, sizeof output);
     bool has_page = !json && status_rows() > 0;

@@ -12,6 +12,6 @@ bool status_has_colours(void);
 /* Rows of the terminal; 0: there is none. */
 uint32_t status_rows(void);
 /* Returns never: a signal ends it, with exit code 0. */
-_Noreturn void status_watch(struct seeds *seeds, bool json);
+[[noreturn]] void status_watch(struct seeds *seeds, bool json);
 
 #endif

@@ -13,10 +13,7 @@
 
 /* Moments and times are the same here. */
 #define COMMAND(a, b, ...)                                                                         \
-    {                                                                                              \
-        .from = (a), .until = (b), .begun = (a), .ended = (b) == DOUBT ? UINT64_MAX : (b),         \
-        __VA_ARGS__                                                                                \
-    }
+    {.from = (a), .until = (b), .begun = (a), .ended = (b) == DOUBT ? UINT64_MAX : (b), __VA_ARGS__}
 #define FINDS(value) .need = NEEDS_VALUE, .found = (value)
 #define LEAVES(value) .effect = LEAVES_VALUE, .left = (value)
 #define GET(a, b, value) COMMAND(a, b, FINDS(value))
