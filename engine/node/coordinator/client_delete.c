@@ -50,6 +50,14 @@ bool delete_has_come_back(struct node *node, const struct request *request) {
            !timestamp_is_later(request->put.at, answer.known);
 }
 
+/* A hedge may have found the tombstone that the replica before it has minted. That one answers
+ * soon, unless it has failed since, so it gets half of the timeout. */
+bool delete_lacks_count(const struct node *node, const struct request *request) {
+    return request->put.is_client_delete && request->put.has_found_value &&
+           !request->write.existed && quorum_round_awaited(&request->round) > 0 &&
+           instant_before(node->now, request_halfway(request));
+}
+
 /* --- asking first ----------------------------------------------------------------------------- */
 
 static bool meets_earlier_writes(const struct quorum_round *round) {

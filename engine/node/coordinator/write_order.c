@@ -50,6 +50,7 @@ bool write_order_end_query(struct node *node, struct request *request) {
         request_refuse(node, request, OPERATION_BUSY, WRITE_ORDER_TOO_LATE);
         return false;
     }
+    request->put.has_found_value = timestamp_is_later(request->put.latest, request->put.deleted);
     put_set_stage(&request->put, STAGE_ORDERED);
     return true;
 }

@@ -19,13 +19,17 @@ static void configure(struct node_config *config) {
     config->handoff_interval = duration_of_seconds(5);
 }
 
-static void start(uint8_t quorum) {
+static void start_nodes(uint32_t nodes, uint8_t quorum) {
     cluster = small_cluster_create(&(struct small_cluster_options){
-        .nodes = NODES, .n = 3, .r = quorum, .w = quorum, .sloppy = true, .configure = configure});
+        .nodes = nodes, .n = 3, .r = quorum, .w = quorum, .sloppy = true, .configure = configure});
     small_cluster_start_all(cluster);
     first = small_cluster_owner(cluster, "k", 0);
     second = small_cluster_owner(cluster, "k", 1);
     third = small_cluster_owner(cluster, "k", 2);
+}
+
+static void start(uint8_t quorum) {
+    start_nodes(NODES, quorum);
 }
 
 static int tear_down(void **state) {
@@ -198,6 +202,46 @@ static void a_delete_that_hears_too_few_leaves_no_lock_unsaid(void **state) {
     }
 }
 
+/* Returns a node that is no replica. Its DEL is minted by the owner, whose answer is held up, and
+ * so is hedged at a replica that has the tombstone already. */
+static uint32_t delete_through_a_silent_owner(void) {
+    start_nodes(NODES + 1, 2);
+    uint32_t outsider = 0 + 1 + 2 + 3 - first - second - third;
+    ASSERT_REPLY(cluster, outsider, "SET k v", "+OK");
+    wait_milliseconds(3000);
+    for (uint32_t node = 0; node <= NODES; node++)
+        small_cluster_hold_disk(cluster, node, node != outsider);
+    small_lines_send(cluster, outsider, "DEL k");
+    wait_milliseconds(20);
+    small_cluster_stall(cluster, first, outsider, true);
+    for (uint32_t node = 0; node <= NODES; node++)
+        small_cluster_hold_disk(cluster, node, false);
+    wait_milliseconds(200);
+    return outsider;
+}
+
+static void a_hedged_delete_waits_for_the_count_of_the_owner(void **state) {
+    (void)state;
+    uint32_t outsider = delete_through_a_silent_owner();
+    small_cluster_stall(cluster, first, outsider, false);
+    assert_true(small_lines_hear(cluster, outsider, ":1"));
+}
+
+static void a_hedged_delete_succeeds_if_the_owner_stays_silent(void **state) {
+    (void)state;
+    uint32_t outsider = delete_through_a_silent_owner();
+    assert_int_equal(small_cluster_reply(cluster, outsider)[0], ':');
+    ASSERT_REPLY(cluster, second, "GET k", "(nil)");
+}
+
+static void a_hedged_delete_succeeds_if_the_owner_dies(void **state) {
+    (void)state;
+    uint32_t outsider = delete_through_a_silent_owner();
+    small_cluster_stop(cluster, first);
+    assert_int_equal(small_cluster_reply(cluster, outsider)[0], ':');
+    ASSERT_REPLY(cluster, second, "GET k", "(nil)");
+}
+
 static void a_script_discards_no_increment_of_the_other_side(void **state) {
     (void)state;
     static const char LIMITER[] =
@@ -231,6 +275,9 @@ int main(void) {
         cmocka_unit_test_teardown(a_refresh_with_a_later_ballot_does_not_undo_a_logout, tear_down),
         cmocka_unit_test_teardown(a_delete_needs_neither_the_owner_nor_a_majority, tear_down),
         cmocka_unit_test_teardown(a_delete_counts_the_key_although_its_owner_is_slow, tear_down),
+        cmocka_unit_test_teardown(a_hedged_delete_waits_for_the_count_of_the_owner, tear_down),
+        cmocka_unit_test_teardown(a_hedged_delete_succeeds_if_the_owner_stays_silent, tear_down),
+        cmocka_unit_test_teardown(a_hedged_delete_succeeds_if_the_owner_dies, tear_down),
         cmocka_unit_test_teardown(a_delete_counts_only_a_value_that_it_removes, tear_down),
         cmocka_unit_test_teardown(a_delete_beside_a_set_counts_a_key_that_always_had_a_value,
                                   tear_down),
