@@ -47,7 +47,7 @@ enum { NODE_KEY_BYTES_MAX = 32768 };
       "[Failover](../failover.md#cluster-clients)")                                                \
     X(general, sentinel_names, SETTING_TEXT, sentinel_names, "mymaster master redis dunlin",       \
       "the names that `SENTINEL MASTERS` lists beside the cluster's, with spaces between them. "   \
-      "See [Failover](../failover.md#the-masters-name)")                                           \
+      "See [Failover](client_details.md#the-masters-name)")                                        \
     X(general, databases, SETTING_NUMBER(1, DATABASES_MAX), databases, "16",                       \
       "how many [numbered databases](../clients.md#numbered-databases) `SELECT` accepts. A "       \
       "reload applies it")                                                                         \
