@@ -34,9 +34,9 @@ class Templates(ClusterTest):
     def test_a_node_serves_by_the_packaged_file_of_the_last_release(self):
         nodes = self.enterContext(Cluster(self.directory, 1))
         self.dunlin("serve", "--found", "--dir", nodes.data("n1"))
-        nodes.launch("n1", "--config", str(HERE / "0.9/files/package.yaml"),
-                     "--dir", nodes.data("n1"), "--listen", nodes.address,
-                     "--listen-peers", f"127.0.0.1:{nodes.ports['n1'][1]}")
+        nodes.spawn("n1", nodes.program, "serve", "--config", str(HERE / "0.9/files/package.yaml"),
+                    "--dir", nodes.data("n1"), "--listen", nodes.address,
+                    "--listen-peers", f"127.0.0.1:{nodes.ports['n1'][1]}")
         nodes.wait()
         self.assertEqual(ask_all(nodes.port, [("SELECT", 15), ("HSET", "cas:a", "f", 1),
                                               ("DBSIZE",)]), [b"OK", 1, 1])

@@ -186,15 +186,14 @@ class IdentityTest(ClusterTest):
 
     def test_clients_learn_addresses_that_the_files_leave_out(self):
         cluster = self.elsewhere(2)
-        cluster.founders = []
         with open(f"{self.directory}/both.yaml", "w") as file:
             file.write("founding: always\nmembers:\n")
             for name, (_, peers) in cluster.ports.items():
                 file.write(f"  - {{name: {name}, address: '127.0.0.1:{peers}'}}\n")
         for name, (clients, peers) in cluster.ports.items():
-            cluster.launch(name, "--config", file.name, "--node", name, "--dir", cluster.data(name),
-                           "--listen", f"127.0.0.1:{clients}",
-                           "--listen-peers", f"127.0.0.1:{peers}")
+            cluster.spawn(name, DUNLIN, "serve", "--config", file.name, "--node", name,
+                          "--dir", cluster.data(name), "--listen", f"127.0.0.1:{clients}",
+                          "--listen-peers", f"127.0.0.1:{peers}")
         self.await_linked(cluster)
         slots = ask(cluster.port, "CLUSTER", "SLOTS")
         self.assertEqual({node[1] for one in slots for node in one[2:]},
