@@ -3,7 +3,7 @@
 # - injector->scenario->expect.beyond_model == BEYOND_MODEL_PREVENTED
 # + false
 name: ballots_repeat_after_rollbacks
-seed_offset: 635365
+seed_offset: 635529
 cluster:
   checks_strict: false
   nodes: 4
