@@ -135,21 +135,17 @@ class Founders(PodTest):
             self.check_alone(number)
 
     def test_a_pod_that_serves_is_not_ready_before_it_has_its_data(self):
-        self.pods.settings["limits"] = {"repair_rate": "1KiB"}  # while there are requests
+        self.pods.settings["limits"] = {"repair_rate": "1KiB"}
         self.pods.start(0, 1, 2)
         self.found()
         self.check()
         self.pods.ask_all(0, [("SET", f"large{i}", os.urandom(8000)) for i in range(2000)])
-        with self.pods.client(0) as first, self.pods.client(2) as last:
-            def serves():
-                first.ask("SET", "busy", 1), last.ask("SET", "busy", 1)
-                return self.pods.info(1)["serves_clients"] == "yes"
-            self.pods.delete(1, with_volume=True)
-            first.ask("SET", "busy", 1)
-            self.pods.start(1)
-            wait_until(serves, "dunlin-1 serves through the others")
-        is_ready = self.pods.probe(1, "readinessProbe")
-        self.assertTrue(not is_ready or self.pods.info(1)["partitions_not_held"] == "0")
+        self.replace(1, with_volume=True)
+        wait_until(lambda: self.pods.info(1)["serves_clients"] == "yes",
+                   "dunlin-1 serves through the others")
+        self.assertFalse(self.pods.probe(1, "readinessProbe"))
+        del self.pods.settings["limits"]
+        self.replace(0, 1, 2, with_volume=False)
         self.check()
 
     def test_a_pod_that_waits_ends_at_sigterm(self):
