@@ -28,6 +28,12 @@ static uint32_t *find_winners(const struct history *history) {
     return winners;
 }
 
+uint32_t harms_clock_winner(const struct history *history, uint32_t id) {
+    uint32_t *winners = find_winners(history), winner = winners[id];
+    memory_release(winners);
+    return winner;
+}
+
 uint64_t harms_time(const struct history *history, const struct witness *witness) {
     const struct write_record *write = &history->writes[witness->write];
     if (witness->finding != NULL)
@@ -66,15 +72,30 @@ void harms_deinit(struct harms *harms) {
     memory_release(harms->winners);
 }
 
+static const char *const GAP_TEXTS[] = {
+    [GAP_NONE] = "",
+    [GAP_SMALL_QUORUMS] =
+        "R + W is not above N, so a read may ask only replicas that lack the write",
+    [GAP_NAMED_QUORUM] = "the request names a smaller quorum than its keyspace has",
+    [GAP_LOCAL_READ] = "a local read asks only the replicas of its own data centre, and the write "
+                       "did not have to wait for most of those",
+    [GAP_FALLBACK] = "a sloppy quorum counts fallbacks, so the quorums of the read and the write "
+                     "need not share a node"};
+
 /* A write that loses to a clock stays hidden even if quorums meet, so that cause comes first. */
 void harms_append_cause(const struct harms *harms, const struct witness *witness,
                         struct buffer *to) {
     uint32_t winner = harms->winners[witness->write];
-    if (winner != 0)
+    if (winner != 0) {
         append_format(to,
                       "the nodes' clocks differ, so #%u has a later timestamp than #%u and wins, "
                       "although it was written first",
                       winner, witness->write);
-    else if (witness->because != NULL)
-        text_append(to, witness->because);
+        return;
+    }
+    if (witness->loss != NULL && witness->finding != NULL)
+        append_format(to, "#%u was acknowledged, but ", witness->write);
+    if (witness->loss != NULL)
+        append_format(to, "%s%s", witness->loss, witness->gap != GAP_NONE ? "; also, " : "");
+    text_append(to, GAP_TEXTS[witness->gap]);
 }

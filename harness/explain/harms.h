@@ -22,6 +22,8 @@ struct harms {
 struct harms harms_of(const struct history *history);
 void harms_deinit(struct harms *harms);
 
+/* One entry of `winners`, at the cost of a pass over all writes. */
+uint32_t harms_clock_winner(const struct history *history, uint32_t id);
 /* When the read was answered, the last copy went, or the losing write was acknowledged. */
 uint64_t harms_time(const struct history *history, const struct witness *witness);
 /* Appends a clause for any witness, or nothing if no cause is known. */

@@ -26,7 +26,7 @@ void lost_writes_count_as(struct history *history, enum figure figure, uint32_t 
                                                    .client = history->writes[id].client,
                                                    .write = id,
                                                    .rank = id,
-                                                   .because = lost_writes_cause(history, id)});
+                                                   .loss = lost_writes_cause(history, id)});
 }
 
 void lost_writes_count(struct history *history, uint32_t id) {

@@ -101,14 +101,21 @@ static bool may_miss(const struct history *history, const struct read_record *re
     return truth_may_miss(history, id, read->unasked, (struct span){read->begun, now.nanoseconds});
 }
 
+/* No quorum could have found a write that is gone, so that is the whole cause then. */
 static struct witness witness_of_miss(const struct history *history, const struct read_record *read,
                                       enum figure figure, uint32_t id, struct instant now) {
     struct witness witness = witness_of_read(read, figure, "missed", id, now);
     if (id == 0)
         return witness;
-    witness.because = promises_why_read_may_miss(history, read, id);
-    if (witness.because == NULL && may_miss(history, read, id, now))
-        witness.because = "faults have destroyed copies of the write";
+    if (history_is_excused(history, id)) {
+        witness.loss = lost_writes_cause(history, id);
+        return witness;
+    }
+    witness.gap = promises_why_read_may_miss(history, read, id);
+    if (may_miss(history, read, id, now))
+        witness.loss = history_was_lost_unsynced(history, id)
+                           ? "the power failed before it was synced, and took some of its copies"
+                           : "faults have destroyed some of its copies";
     return witness;
 }
 

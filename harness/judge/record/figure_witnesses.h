@@ -7,7 +7,7 @@
 #ifndef DUNLIN_HARNESS_FIGURE_WITNESSES_H
 #define DUNLIN_HARNESS_FIGURE_WITNESSES_H
 
-#include "harness/judge/history.h"
+#include "harness/judge/record/key_promises.h"
 
 struct witness {
     enum figure figure;
@@ -19,8 +19,8 @@ struct witness {
     /* For a read, its key and what it did, such as "missed". Null if a write was counted. */
     const char *finding;
     uint32_t key;
-    /* Why the guarantees allow that read, or what destroyed the write. It may be null. */
-    const char *because;
+    const char *loss;    /* What has destroyed the write, or copies of it. It may be null. */
+    enum quorum_gap gap; /* What else lets that read miss it. */
 };
 
 /* This is a list (list.h). */

@@ -68,32 +68,28 @@ static bool quorums_meet(const struct history *history, const struct keyspace_co
                                  share_centre(history, keyspace, read->node, write->node));
 }
 
-static const char *why_quorums_miss(const struct keyspace_config *keyspace) {
+static enum quorum_gap why_quorums_miss(const struct keyspace_config *keyspace) {
     if (keyspace->r + keyspace->w > keyspace->n)
-        return "the request names a smaller quorum than its keyspace has";
-    if (keyspace->r_place == QUORUM_LOCAL)
-        return "a local read asks only the replicas of its own data centre, and the write did not "
-               "have to wait for most of those";
-    return "R + W is not above N, so a read may ask only replicas that lack the write";
+        return GAP_NAMED_QUORUM;
+    return keyspace->r_place == QUORUM_LOCAL ? GAP_LOCAL_READ : GAP_SMALL_QUORUMS;
 }
 
-const char *promises_why_read_may_miss(const struct history *history,
-                                       const struct read_record *read, uint32_t id) {
+enum quorum_gap promises_why_read_may_miss(const struct history *history,
+                                           const struct read_record *read, uint32_t id) {
     const struct write_record *write = &history->writes[id];
     for (uint32_t i = 0; i < history->given.count; i++) {
         const struct keyspace_config *keyspace = keyspace_of(history, i, read->key);
         if (!quorums_meet(history, keyspace, read, write))
             return why_quorums_miss(keyspace);
         if (keyspace->sloppy && fallback_took_part(history, write, read->begun))
-            return "a sloppy quorum counts fallbacks, so the quorums of the read and the write "
-                   "need not share a node";
+            return GAP_FALLBACK;
     }
-    return NULL;
+    return GAP_NONE;
 }
 
 bool promises_fresh_read(const struct history *history, const struct read_record *read,
                          uint32_t id) {
-    return promises_why_read_may_miss(history, read, id) == NULL;
+    return promises_why_read_may_miss(history, read, id) == GAP_NONE;
 }
 
 bool promises_less(const struct history *history, const struct read_record *read) {

@@ -12,6 +12,15 @@
 
 #include "harness/judge/history.h"
 
+/* Why the quorums of a read and a write need not share a node. */
+enum quorum_gap {
+    GAP_NONE,
+    GAP_SMALL_QUORUMS, /* R + W <= N */
+    GAP_NAMED_QUORUM,  /* a request has named a smaller one than its keyspace has */
+    GAP_LOCAL_READ,
+    GAP_FALLBACK,
+};
+
 /* An operator asks for other keyspaces, or a node gets other settings. */
 void promises_note_settings(struct history *history, const struct scenario_cluster *cluster,
                             struct instant now);
@@ -19,9 +28,9 @@ void promises_note_settings(struct history *history, const struct scenario_clust
 /* Whether the read must see the write, if the write was acknowledged before. */
 bool promises_fresh_read(const struct history *history, const struct read_record *read,
                          uint32_t id);
-/* The reason if it is not, as a clause for people; otherwise null. */
-const char *promises_why_read_may_miss(const struct history *history,
-                                       const struct read_record *read, uint32_t id);
+/* The reason if it need not. */
+enum quorum_gap promises_why_read_may_miss(const struct history *history,
+                                           const struct read_record *read, uint32_t id);
 /* Whether the read asks for a smaller quorum than its keyspace has. */
 bool promises_less(const struct history *history, const struct read_record *read);
 /* Whether later reads must see the write, because this read has returned it. */
