@@ -3,6 +3,8 @@
 #include "engine/base/min_max.h"
 #include "harness/judge/record/figure_witnesses.h"
 
+enum { MILLISECOND = 1000000 };
+
 /* Which request shows why a metric is beyond its bound. */
 enum wanted {
     WANTS_COUNTED, /* the first that history_count() has counted, if the metric is too high */
@@ -14,7 +16,7 @@ enum wanted {
     WANTS_FAILURE,
     WANTS_FAILURE_IN_FAULTS,
     WANTS_HOLD_UP, /* one that failed, or else the slowest */
-    WANTS_OUTAGE,  /* the same, within the longest outage */
+    WANTS_OUTAGE,  /* the one that takes the longest outage beyond the bound */
     WANTS_UNSENT,  /* or else the one that waited longest to be sent */
     WANTS_NO_SPACE,
     WANTS_ANY,
@@ -64,7 +66,8 @@ struct search {
     enum figure figure;
     enum wanted wanted;
     bool is_too_low;
-    uint64_t outage; /* the longest of the groups that the bound is about */
+    const struct request_tally *outage; /* the bound's group with the longest outage */
+    uint64_t outage_allowed;            /* nanoseconds */
 };
 
 bool recording_misses_bound(const struct recording *recording) {
@@ -96,12 +99,19 @@ static uint64_t rank_of_hold_up(const struct request_record *request) {
     return max_u64(rank_of_failure(request), request_latency(request));
 }
 
-static bool is_in_outage(const struct search *search, const struct request_record *request) {
+/* Of the requests that wait when the outage passes its bound, the one sent nearest to its start:
+ * one from long before may hang for another reason. If none waits, the last one that has failed. */
+static uint64_t rank_in_outage(const struct search *search, const struct request_record *request) {
     const struct history *history = search->history;
-    const struct request_tally *tally =
-        &history->requests->groups[history->client_group[request->client]];
-    return tally->longest_outage == search->outage && request->ended > tally->longest_outage_from &&
-           request->due < tally->longest_outage_from + tally->longest_outage;
+    const struct request_tally *tally = search->outage;
+    uint64_t from = tally->longest_outage_from;
+    uint64_t passed = from + min_u64(search->outage_allowed, tally->longest_outage - 1);
+    if (tally != &history->requests->groups[history->client_group[request->client]] ||
+        !request->was_sent || request->ended < from || request->due > passed)
+        return 0;
+    if (request->ended > passed)
+        return UINT64_MAX - (max_u64(request->begun, from) - min_u64(request->begun, from));
+    return request->outcome != REQUEST_ANSWERED ? request->ended : 0;
 }
 
 static bool has_counted_attempt(const struct search *search, const struct request_record *request,
@@ -146,7 +156,7 @@ static uint64_t rank_of(const struct search *search, const struct request_record
     case WANTS_HOLD_UP:
         return rank_of_hold_up(request);
     case WANTS_OUTAGE:
-        return is_in_outage(search, request) ? rank_of_hold_up(request) : 0;
+        return search->outage != NULL ? rank_in_outage(search, request) : 0;
     case WANTS_UNSENT:
         return request->was_sent ? request->begun - request->due : UINT64_MAX;
     case WANTS_ANY:
@@ -187,17 +197,29 @@ static enum wanted wanted_for(const struct history *history, enum figure figure,
                                                                         : CONCERNS[figure].too_high;
 }
 
-static const struct request_record *behind_bound(const struct recording *recording) {
+static const struct request_tally *longest_outage(const struct recording *recording,
+                                                  const struct search *search) {
+    const struct request_tally *longest = NULL;
+    for (uint32_t i = 0; i < recording->scenario->group_count; i++) {
+        const struct request_tally *tally = &search->history->requests->groups[i];
+        if (is_meant(recording, search, i) &&
+            tally->longest_outage > (longest != NULL ? longest->longest_outage : 0))
+            longest = tally;
+    }
+    return longest;
+}
+
+static struct missed_request behind_bound(const struct recording *recording) {
     const struct broken_limit *limit = &recording->result.violation.limit;
     const struct history *history = recording->history;
     const struct request_log *log = history->requests;
     struct search search = {.history = history, .is_too_low = limit->bound == BOUND_AT_LEAST};
     if (!figure_find(limit->figure, &search.figure))
-        return NULL;
+        return (struct missed_request){0};
     search.wanted = wanted_for(history, search.figure, limit);
-    for (uint32_t i = 0; i < recording->scenario->group_count; i++) {
-        if (is_meant(recording, &search, i))
-            search.outage = max_u64(search.outage, log->groups[i].longest_outage);
+    if (search.wanted == WANTS_OUTAGE) {
+        search.outage = longest_outage(recording, &search);
+        search.outage_allowed = limit->limit * MILLISECOND;
     }
     const struct request_record *best = NULL;
     uint64_t best_rank = 0;
@@ -210,7 +232,7 @@ static const struct request_record *behind_bound(const struct recording *recordi
             best_rank = rank;
         }
     }
-    return best;
+    return (struct missed_request){.request = best, .outage = search.outage};
 }
 
 static const struct request_record *behind_objective(const struct recording *recording) {
@@ -241,8 +263,10 @@ struct missed_request missed_request_of(const struct recording *recording) {
     struct missed_request missed = {0};
     if (!recording_misses_bound(recording) || recording->history->requests == NULL)
         return missed;
-    bool is_objective = recording->result.violation.oracle == ORACLE_OBJECTIVES;
-    missed.request = is_objective ? behind_objective(recording) : behind_bound(recording);
+    if (recording->result.violation.oracle == ORACLE_OBJECTIVES)
+        missed.request = behind_objective(recording);
+    else
+        missed = behind_bound(recording);
     if (missed.request != NULL)
         missed.followed = followed_for(recording->history, missed.request);
     return missed;

@@ -406,7 +406,7 @@ static void tell_cause(struct teller *teller, const struct harms *harms) {
     begin_line(teller, teller->verdict->until, &(struct fact){.host = HOST_NONE});
     text_append(&teller->lines.texts, "the cause: ");
     size_t size = teller->lines.texts.size;
-    harms_append_cause(harms, teller->verdict->counted, &teller->lines.texts);
+    harms_append_cause(harms, teller->verdict->harm, &teller->lines.texts);
     if (teller->lines.texts.size == size) {
         story_lines_forget(&teller->lines);
         return;
@@ -438,10 +438,10 @@ static void append_subject(const struct recording *recording, struct subject sub
     if (recording_misses_bound(recording) && told.id_count == 0)
         told.since = first_fault_at(recording);
     gather_lines(&teller);
-    if (subject.counted != NULL) {
+    if (subject.counted != NULL)
         tell_counted(&teller);
+    if (subject.harm != NULL)
         tell_cause(&teller, harms);
-    }
     story_lines_append(&teller.lines, FAILURE_LINES_MAX, to);
     story_lines_deinit(&teller.lines);
     turning_points_free(points);

@@ -39,7 +39,8 @@ bool story_is_found(const struct teller *teller, const struct fact *fact);
 bool story_tells(const struct teller *teller, const struct fact *fact);
 /* Whether it is about the writes that the verdict names, and not only mentions them. */
 bool story_is_about_verdict(const struct teller *teller, const struct fact *fact);
-/* Lines that introduce the missed request and, if it failed, each outage. */
+/* Lines that introduce the missed request and the outage that broke a bound. For any other
+ * request that failed, they tell each outage. */
 void story_add_requests(const struct recording *recording, const struct missed_request *missed,
                         struct story_lines *lines);
 

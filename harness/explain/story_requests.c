@@ -95,9 +95,22 @@ static void tell_outages(const struct request_log *log, struct story_lines *line
     memory_release(requests);
 }
 
+static void tell_longest_outage(const struct recording *recording,
+                                const struct request_tally *tally, struct story_lines *lines) {
+    uint64_t from = tally->longest_outage_from;
+    story_lines_begin(lines, from);
+    append_format(&lines->texts, "[%12.6f] clients > %s gets no answer from here to %.3f s",
+                  (double)from / 1e9,
+                  recording->scenario->groups[tally - recording->history->requests->groups].name,
+                  (double)(from + tally->longest_outage) / 1e9);
+    end_turn(lines, "the longest outage");
+}
+
 void story_add_requests(const struct recording *recording, const struct missed_request *missed,
                         struct story_lines *lines) {
-    if (missed->request->outcome != REQUEST_ANSWERED)
+    if (missed->outage != NULL)
+        tell_longest_outage(recording, missed->outage, lines);
+    else if (missed->request->outcome != REQUEST_ANSWERED)
         tell_outages(recording->history->requests, lines);
     tell_request(recording, missed->followed, lines);
     end_turn(lines, "the story follows this request");

@@ -1,5 +1,7 @@
 #include "harness/explain/subject.h"
 
+#include "harness/explain/harms.h"
+
 /* The reply to an update is judged as a read too. */
 bool subject_counts_read(const struct subject *subject, const struct fact *fact) {
     const struct witness *read = subject->counted;
@@ -64,6 +66,15 @@ void subject_add_successors(struct subject *subject, const struct recording *rec
     }
 }
 
+static void add_harm(struct subject *subject, const struct history *history,
+                     const struct witness *harm) {
+    subject->harm = harm;
+    subject->clock_winner = harms_clock_winner(history, harm->write);
+    subject_add(subject, history, harm->rival);
+    subject_add(subject, history, subject->clock_winner);
+    subject_add(subject, history, harm->write);
+}
+
 static void add_witness(struct subject *subject, const struct history *history,
                         const struct witness *witness) {
     subject->counted = witness;
@@ -71,8 +82,7 @@ static void add_witness(struct subject *subject, const struct history *history,
         subject->until = witness->at;
     if (witness->finding != NULL)
         subject->key = witness->key;
-    subject_add(subject, history, witness->rival);
-    subject_add(subject, history, witness->write);
+    add_harm(subject, history, witness);
 }
 
 /* Of a broken bound: one of the operations that its metric has counted. */
@@ -85,6 +95,15 @@ static void add_counted(struct subject *subject, const struct recording *recordi
     const struct witness *witness = figure_witness_find(history, figure, limit->clients);
     if (witness != NULL)
         add_witness(subject, history, witness);
+}
+
+/* The verdict of `stale_reads` is about the first read that its metric has counted. */
+static void add_stale_read(struct subject *subject, const struct recording *recording) {
+    if (recording->result.violation.oracle != ORACLE_STALE_READS)
+        return;
+    const struct witness *read = figure_witness_find(recording->history, FIGURE_STALE_READS, "");
+    if (read != NULL)
+        add_harm(subject, recording->history, read);
 }
 
 /* What nodes keep for others of the key when the run fails: the last that was told of each, since
@@ -133,6 +152,7 @@ struct subject subject_of(const struct recording *recording) {
     for (uint32_t i = 0; i < VIOLATION_WRITES_MAX; i++)
         subject_add(&subject, recording->history, violation->writes[i]);
     add_counted(&subject, recording);
+    add_stale_read(&subject, recording);
     subject.partition = violation->partition.is_named ? violation->partition.id + 1
                                                       : recording_partition(recording, subject.key);
     if (subject.key != KEY_NONE && subject.id_count == 0 && subject.counted == NULL)

@@ -16,6 +16,8 @@ struct subject {
     uint64_t since;     /* when the first of the writes was begun; 0: none is named */
     uint64_t until;     /* the violation, or the case that stands for a broken bound */
     const struct witness *counted; /* that case; null: there is none */
+    const struct witness *harm;    /* the same, or the stale read of the verdict; null: none */
+    uint32_t clock_winner;         /* to which the harm's write loses by a clock; 0: none */
     uint32_t id_count;
     uint32_t ids[SUBJECT_IDS_MAX];
 };

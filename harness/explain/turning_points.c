@@ -34,10 +34,12 @@ static void add(struct turning_points *points, const struct fact *fact, const ch
     snprintf(point->sentence, sizeof point->sentence, format, id, other);
 }
 
+/* A write that wins by a clock has come to no harm, so its copies are not followed. */
 static uint32_t bits_of(const struct turning_points *points, const struct fact *fact) {
     uint32_t bits = 0;
     for (uint32_t i = 0; i < points->subject->id_count; i++) {
-        if (fact_has_id(points->recording, fact, points->subject->ids[i]))
+        uint32_t id = points->subject->ids[i];
+        if (id != points->subject->clock_winner && fact_has_id(points->recording, fact, id))
             bits |= 1u << i;
     }
     return bits;
@@ -176,6 +178,20 @@ static void add_counted_read(struct turning_points *points) {
     }
 }
 
+/* The loser's timestamp decides, however much later the winner takes its place. */
+static void add_losing_stamp(struct turning_points *points) {
+    const struct subject *subject = points->subject;
+    for (uint32_t i = 0; subject->clock_winner != 0 && i < points->recording->count; i++) {
+        const struct fact *fact = &points->recording->facts[i];
+        if (fact->claim != CLAIM_STAMP ||
+            !fact_has_id(points->recording, fact, subject->harm->write))
+            continue;
+        add(points, fact, "#%u loses here: the clocks date it before #%u, which was written first",
+            subject->harm->write, subject->clock_winner);
+        return;
+    }
+}
+
 struct turning_points *turning_points_find(const struct recording *recording,
                                            const struct subject *subject) {
     uint32_t nodes = recording->scenario->cluster.node_count;
@@ -184,6 +200,7 @@ struct turning_points *turning_points_find(const struct recording *recording,
     points->recording = recording;
     points->subject = subject;
     add_counted_read(points);
+    add_losing_stamp(points);
     const struct fact *last = NULL;
     for (uint32_t i = 0; i < recording->count; i++) {
         const struct fact *fact = &recording->facts[i];

@@ -4,6 +4,7 @@
  *     n1 {#122}                                   ->  n1 {#119}          "#119, which is older,
  *                                                                         takes the place of #122"
  *     n1 {#122}  starts                           ->  n1 {}              "it has lost #122"
+ *     n1 dates #122 before #121, by a wrong clock                        "#122 loses here"
  *
  *     struct turning_points *points = turning_points_find(recording, &subject);
  *     const char *sentence = turning_points_at(points, fact);       // null: nothing of the kind

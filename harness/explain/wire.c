@@ -32,7 +32,7 @@ struct known_request {
     uint64_t number;
     struct buffer key;
     uint32_t told_as; /* the listener's number */
-    bool is_durable;  /* it asks for that */
+    uint32_t flags;
 };
 
 struct wire {
@@ -163,7 +163,7 @@ static struct wire_topic topic_of(struct wire *wire, const struct side *side,
         return topic;
     return (struct wire_topic){.key = buffer_bytes(&known->key),
                                .question = known->told_as,
-                               .is_asked_as_durable = known->is_durable};
+                               .question_flags = known->flags};
 }
 
 static void remember_request(struct wire *wire, const struct side *side,
@@ -173,7 +173,7 @@ static void remember_request(struct wire *wire, const struct side *side,
     struct known_request *known = request_of(wire, side->host, message->request);
     known->number = message->request;
     known->told_as = told_as;
-    known->is_durable = (message->flags & PEER_FLAG_DURABLE) != 0;
+    known->flags = message->flags;
     buffer_clear(&known->key);
     buffer_append(&known->key, message->key);
 }

@@ -27,7 +27,7 @@ struct wire_topic {
     struct bytes key;         /* empty: none */
     uint32_t question;        /* the number of the one that it answers, or WIRE_NO_QUESTION */
     size_t size;              /* of the message's own frame */
-    bool is_asked_as_durable; /* the question was to be answered when it is durable */
+    uint32_t question_flags;  /* the PEER_FLAG_* of the one that it answers */
 };
 
 struct wire_listener {

@@ -177,6 +177,110 @@ static void a_stale_read_and_a_lost_write_are_told_with_their_cause(void **state
     }
 }
 
+static void a_read_that_misses_an_unsynced_write_is_blamed_on_the_power_loss(void **state) {
+    (void)state;
+    static const char BOUND[] = "figures: [{figure: stale_reads, at_most: 0}]";
+    static const char LOST[] =
+        "the cause: #1 was acknowledged, but the power failed before it was synced\n";
+    static const char *const ROWS[][4] = {
+        {"2", "all", BOUND, LOST},
+        {"3", "all", BOUND, LOST},
+        {"2", "all", "stale_reads: checked", LOST},
+        {"3", "n1", BOUND, "it was synced, and took some of its copies\n"},
+        {"2", "n1", BOUND, "it was synced, and took some of its copies; also, R + W is"}};
+    for (size_t i = 0; i < sizeof ROWS / sizeof ROWS[0]; i++) {
+        char rest[400];
+        (void)snprintf(rest, sizeof rest,
+                       "cluster: {keyspace: {r: 1, w: %s, dw: 0}}\n"
+                       "faults: [{at: 2005ms, for: 1s, kind: crash, how: power, nodes: %s}]\n"
+                       "expect: {%s}\n",
+                       ROWS[i][0], ROWS[i][1], ROWS[i][2]);
+        struct buffer story =
+            story_of("name: unsynced\nduration: 5s\ndisk: {unsynced: lost}\n"
+                     "clients: [{name: web, count: 2, keys: 1, mix: {get: 1, set: 1}}]\n"
+                     "operations: [{at: 2s, client: web1, node: n1, set: k0},\n"
+                     "             {at: 3100ms, client: web2, node: n1, get: k0}]\n",
+                     rest);
+        assert_tells(story, (const char *[]){"it has lost #1", ROWS[i][3], NULL}, 30);
+    }
+}
+
+static void a_write_that_loses_to_a_clock_is_marked_where_it_gets_its_timestamp(void **state) {
+    (void)state;
+    static const char BOUND[] = "figures: [{figure: stale_reads, at_most: 0}]";
+    /* The winner replaces the loser only if the partition ends before the read. */
+    static const char *const ROWS[][3] = {{"set", "1200ms", BOUND},
+                                          {"set", "3s", BOUND},
+                                          {"del", "1200ms", BOUND},
+                                          {"set", "1200ms", "stale_reads: checked"}};
+    for (size_t i = 0; i < sizeof ROWS / sizeof ROWS[0]; i++) {
+        char rest[500];
+        (void)snprintf(rest, sizeof rest,
+                       "operations: [{at: 500ms, client: web1, node: n1, set: k0},\n"
+                       "             {at: 1500ms, client: web1, node: n1, set: k0},\n"
+                       "             {at: 2s, client: web1, node: n3, %s: k0},\n"
+                       "             {at: 3900ms, client: web1, node: n1, get: k0}]\n"
+                       "faults: [{at: 1s, for: %s, kind: partition, groups: [n1 n2, rest]},\n"
+                       "         {at: 1200ms, kind: clock_step, nodes: n1 n2, by: 2s}]\n"
+                       "expect: {%s}\n",
+                       ROWS[i][0], ROWS[i][1], ROWS[i][2]);
+        struct buffer story = story_of(
+            "name: clock\nduration: 5s\ncluster: {nodes: 4, keyspace: {n: 4, r: 1, w: 1}}\n"
+            "clients: [{name: web, keys: 1, mix: {get: 1, set: 1, del: 1}}]\n",
+            rest);
+        assert_null(strstr((const char *)story.data, "<== #2"));
+        assert_tells(story,
+                     (const char *[]){"gives #2 of k0 timestamp 3.5", "n3 > gives ",
+                                      "<== #3 loses here", "the nodes' clocks differ", NULL},
+                     40);
+    }
+}
+
+static void a_failed_read_says_which_answers_come_from_fallbacks(void **state) {
+    (void)state;
+    struct buffer story = story_of(
+        "name: racks\nduration: 4s\nfaults: [{at: 2s, for: 1s, kind: crash, nodes: n3 n4 n5}]\n"
+        "cluster: {nodes: 6, node_settings: [{nodes: n1 n2, rack: a}, {nodes: n3 n4, rack: b},\n"
+        "                                    {nodes: n5 n6, rack: c}]}\n",
+        "clients: [{nodes: n1, start: 1s, rate: 20, keys: 50, mix: {get: 1}}]\n"
+        "expect: {figures: [{figure: answered_permille, at_least: 100%}]}\n");
+    assert_tells(story,
+                 (const char *[]){"n6 > sends n1 \"read reply: a fallback without a hint, which "
+                                  "does not count towards the quorum\"",
+                                  "too few replicas", NULL},
+                 14);
+}
+
+static void a_bound_on_outages_follows_the_request_that_waits_beyond_it(void **state) {
+    (void)state;
+    static const char *const ROWS[][3] = {
+        /* The first request of the outage fails at once, and the second one waits. */
+        {"{at: 1900ms, for: 200ms, kind: crash, nodes: n1}, {at: 2200ms, for: 2s, kind: pause, "
+         "nodes: n2}",
+         "from here to 4.2", "a read of k2"},
+        /* The first request hangs from before the outage, and ends early in it. */
+        {"{at: 1900ms, for: 4s, kind: pause, nodes: n1}, {at: 2400ms, for: 3s, kind: pause, "
+         "nodes: n2}",
+         "from here to 5.4", "a read of k3"},
+        /* No request waits: each fails at once. */
+        {"{at: 1900ms, for: 4s, kind: crash, nodes: all}", "from here to 7.0", "a read of k2"}};
+    for (size_t i = 0; i < sizeof ROWS / sizeof ROWS[0]; i++) {
+        char faults[200];
+        (void)snprintf(faults, sizeof faults, "faults: [%s]\n", ROWS[i][0]);
+        struct buffer story = story_of(
+            "name: outage\nduration: 8s\ncluster: {nodes: 2, keyspace: {n: 2, r: 1, w: 1}}\n"
+            "clients: [{name: web, count: 3, keys: 5, timeout: 2s, failover: false}]\n"
+            "operations: [{at: 2s, client: web1, node: n1, get: k1},\n"
+            "             {at: 2300ms, client: web2, node: n2, get: k2},\n"
+            "             {at: 3800ms, client: web3, node: n2, get: k3},\n"
+            "             {at: 7s, client: web1, node: n2, get: k4}]\n"
+            "expect: {figures: [{figure: outage_milliseconds_max, at_most: 1750}]}\n",
+            faults);
+        assert_tells(story, (const char *[]){"web gets no answer", ROWS[i][1], ROWS[i][2], NULL},
+                     20);
+    }
+}
+
 /* A refused write and a short outage come first, so the first failure would be the wrong one. */
 static void a_bound_on_requests_follows_one_that_its_metric_counts(void **state) {
     (void)state;
@@ -241,6 +345,10 @@ int main(void) {
         cmocka_unit_test(a_missing_item_is_told_with_the_write_that_had_not_seen_it),
         cmocka_unit_test(a_bound_on_reads_is_told_by_the_read_that_breaks_it),
         cmocka_unit_test(a_stale_read_and_a_lost_write_are_told_with_their_cause),
+        cmocka_unit_test(a_read_that_misses_an_unsynced_write_is_blamed_on_the_power_loss),
+        cmocka_unit_test(a_write_that_loses_to_a_clock_is_marked_where_it_gets_its_timestamp),
+        cmocka_unit_test(a_failed_read_says_which_answers_come_from_fallbacks),
+        cmocka_unit_test(a_bound_on_outages_follows_the_request_that_waits_beyond_it),
         cmocka_unit_test(a_bound_on_requests_follows_one_that_its_metric_counts),
         cmocka_unit_test(a_failed_request_is_followed_through_its_retries),
         cmocka_unit_test(an_outage_is_one_line_even_if_its_requests_are_far_apart),
