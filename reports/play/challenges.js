@@ -36,14 +36,6 @@ function writesHeld(run, host, key, at) {
 }
 
 /** @param {Played} played */
-function staleDespiteOverlap({run, harms}) {
-  return harms.find(({kind, key, at, isByClock}) => {
-    const keyspace = kind === "stale read" && !isByClock && run.place(key, at)?.keyspace;
-    return keyspace && keyspace.r + keyspace.w > keyspace.n;
-  })?.at;
-}
-
-/** @param {Played} played */
 function siblingsRead({operations}) {
   return operations.find(one => one.values.length > 1)?.until;
 }
@@ -207,8 +199,15 @@ function leaseEndedByClocks(played) {
 const CHALLENGES = {
   play_stale: {
     title: "Stale read",
-    task: "With R + W > N, every read should meet the last write. Get an old value all the same.",
-    goals: [["With R + W > N, a read misses an acknowledged write", staleDespiteOverlap]],
+    task:
+      "With R + W > N, every read should meet the last write. Get an old value all the same, " +
+      "and spare the disks and the clocks.",
+    goals: [
+      [
+        "With R + W > N, a read misses a write whose copies are intact",
+        ({harms}) => harms.find(harm => harm.isByFallback)?.at,
+      ],
+    ],
     hint:
       "Split one replica and one fallback from the rest. Write through that replica, and then " +
       "read through a replica on the other side.",
@@ -281,8 +280,9 @@ const CHALLENGES = {
       ["Wrong clocks let the rival in", leaseEndedByClocks],
     ],
     hint:
-      "A split will not do, nor will one wrong clock, but the lease lasts only 50 minutes. Take " +
-      "the lock, set the clocks of all its replicas ahead, and take it through one of them.",
+      "The lease lasts only 50 minutes. Take the lock through a fallback. Set one replica's " +
+      "clock ahead, and try to take the lock through another replica. Then set the other two " +
+      "clocks ahead, and try again.",
     lesson:
       "A majority agrees on each grant, and a node whose clock stands alone steps aside. But " +
       "several wrong clocks end a lease early, so guard what matters with fencing tokens.",

@@ -11,7 +11,8 @@
  *   end: "done" | "declined" | "failed" | "in doubt", isStale: boolean,
  *   endsWrite: boolean}} Operation The oracles have decided `isStale`.
  * @typedef {{kind: string, at: number, client: number, key: number, write: number, cause: string,
- *   isByClock: boolean, story?: string}} Harm `write` was missed or lost (harness/explain/harms.h).
+ *   isByClock: boolean, isByFallback: boolean, story?: string}} Harm `write` was missed or lost
+ *   (harness/explain/harms.h). `isByFallback`: a sloppy quorum is the only cause of a stale read.
  * @typedef {{name: string, centres: string[], draws: boolean, start: number, prefix: string,
  *   database: number, firstKey: number, keys: number}} Group `centres` has one for each client.
  * @typedef {{groups: Group[], centres: string[], times: number[], duration: number,

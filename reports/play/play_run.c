@@ -102,6 +102,8 @@ static json_t *json_of_harm(const struct history *history, const struct harms *h
         {"at", json_of_time(harms_time(history, harm))}, {"client", json_integer(client)},
         {"key", json_integer(key_of_harm(history, harm))}, {"write", json_integer(harm->write)},
         {"isByClock", json_boolean(harms->winners[harm->write] != 0)},
+        {"isByFallback", json_boolean(harms->winners[harm->write] == 0 && harm->loss == NULL &&
+                                      harm->gap == GAP_FALLBACK)},
         {"cause", json_of_bytes(buffer_bytes(&cause))});
     buffer_deinit(&cause);
     return json;

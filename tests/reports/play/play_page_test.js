@@ -32,6 +32,21 @@ const solves = name => async page => {
 const claims = {
   ...Object.fromEntries(Object.keys(SOLUTIONS).map(name => [`clicks solve ${name}`, solves(name)])),
 
+  async "the hint of the lock reaches both goals, even without a pause between its steps"(page) {
+    const player = await open(page, "#preset=play_lock");
+    const {replicas, fallbacks} = await player.roles();
+    assert.match(
+      await page.evaluate(() => CHALLENGES.play_lock.hint),
+      /through a fallback.*one replica's clock.*another replica.*other two clocks.*again/,
+    );
+    await player.send("setnx", fallbacks[0]);
+    await player.at(replicas[0], "#ahead");
+    await player.send("setnx", replicas[1]);
+    for (const node of replicas.slice(1)) await player.at(node, "#ahead");
+    await player.send("setnx", replicas[1]);
+    await player.reaches(2);
+  },
+
   async "other ways to a goal count, and a reload keeps the tick"(page) {
     const player = await open(page, "#preset=play_lock");
     await player.at("n1", "#grow", "#skip", "#skip", "[data-send=setnx]");

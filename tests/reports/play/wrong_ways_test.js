@@ -35,6 +35,17 @@ check({
     },
   ),
 
+  "a write whose disks were wiped is no stale read of a sloppy quorum": inChallenge(
+    "stale",
+    async (player, {replicas}) => {
+      for (const button of ["#kill", "#wipe", "#restart"])
+        for (const node of replicas) await player.at(node, button);
+      await player.at(replicas[0], "#skip", "#skip", "[data-send=get]");
+      await player.reaches(0);
+      assert.match(await player.text("#journal"), /Stale.*#1 was acknowledged, but faults/);
+    },
+  ),
+
   "a write that lost to a clock has not been destroyed": inChallenge(
     "loss",
     async (player, roles) => {
