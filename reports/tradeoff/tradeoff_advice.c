@@ -75,13 +75,8 @@ static void append_fitting(const struct tradeoff *tradeoff, const struct tradeof
     append_part("Guaranteed", tradeoff_append_guarantees, tradeoff, row, to);
     append_part("Measured", tradeoff_append_measured, tradeoff, row, to);
     append_part("Cost", tradeoff_append_cost, tradeoff, row, to);
-    text_append(to, "\n# In the file of every node:\n");
-    tradeoff_append_config(tradeoff, row, to);
-    if (row->is_in_use)
-        return;
-    text_append(to, "\nTo plan the change in a running cluster:\n  ");
-    tradeoff_append_command(tradeoff, row, to);
     text_append(to, "\n");
+    tradeoff_append_steps(tradeoff, row, to);
 }
 
 void tradeoff_append_answer(const struct tradeoff *tradeoff, struct buffer *to) {

@@ -8,7 +8,7 @@
  * @typedef {number[][]} Curve each point has x, value, low and high
  * @typedef {{answered: Figure, reads: Figure, writes: Figure, stale: Figure}} InFault
  * @typedef {{setting: string, name: string, n: number, r: number | string, w: number | string,
- *   mode: string, in_use: boolean, config: string, command: string, guarantees: string[],
+ *   mode: string, in_use: boolean, steps: string, guarantees: string[],
  *   results: Result[], read_median_ms: Figure, write_median_ms: Figure, read_ms: Figure,
  *   write_ms: Figure, fresh_after_ms: Figure, bytes_per_request: number,
  *   during: Record<string, InFault>, beaten_by: string | null, costs: Figure[], guaranteed: string,

@@ -1,4 +1,4 @@
-/* A row as lines of a node's file, and as the command that changes a running cluster. */
+/* A row as lines of a node's file, and as the commands that change a running cluster. */
 #include "engine/base/text.h"
 #include "harness/scenario/name_set.h"
 #include "harness/scenario/scenario_file.h"
@@ -109,4 +109,18 @@ void tradeoff_append_command(const struct tradeoff *tradeoff, const struct trade
         append_word(&word, to);
     }
     buffer_deinit(&word);
+}
+
+/* A node refuses to start if the keyspaces in its file are ahead of its cluster's. */
+void tradeoff_append_steps(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
+                           struct buffer *to) {
+    text_append(to, "# For a new cluster, in the file of every node:\n");
+    tradeoff_append_config(tradeoff, row, to);
+    if (row->is_in_use)
+        return;
+    text_append(to,
+                "\n# For an existing cluster, edit no file: plan, review and commit the change.\n"
+                "# Add your --address and login. The setting is in force when the commit ends.\n");
+    tradeoff_append_command(tradeoff, row, to);
+    text_append(to, "\ndunlin cluster plan\ndunlin cluster commit --wait\n");
 }

@@ -48,6 +48,9 @@ void tradeoff_append_config(const struct tradeoff *tradeoff, const struct tradeo
 /* The command that plans the same change in a running cluster. */
 void tradeoff_append_command(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
                              struct buffer *to);
+/* Both of these, with what else it takes to put the setting in force, in order. */
+void tradeoff_append_steps(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
+                           struct buffer *to);
 /* The latencies of network and disks, in one sentence of plain text. */
 void tradeoff_append_assumed(const struct scenario *scenario, struct buffer *to);
 

@@ -162,6 +162,7 @@ static void add_for_page(const struct tradeoff *tradeoff, const struct tradeoff_
                     {"guaranteed", json_of_words(tradeoff_append_guarantees, tradeoff, row)},
                     {"measured", json_of_words(tradeoff_append_measured, tradeoff, row)},
                     {"cost", json_of_words(tradeoff_append_cost, tradeoff, row)},
+                    {"steps", json_of_words(tradeoff_append_steps, tradeoff, row)},
                     {"compared", json_of_words(tradeoff_append_beaten, tradeoff, row)}));
 }
 

@@ -43,8 +43,7 @@ function answerView(view) {
     html("h2", {}, row.in_use ? "Keep " : "Use ", html("b", {}, row.setting), ` for keyspace ${view.data.keyspace}`),
     html("dl", {}, ...entry("Why", whyText(view, row)), ...clauseEntries(measured, row),
       ...entry("Guaranteed", row.guaranteed), ...entry("Measured", row.measured), ...entry("Cost", row.cost)),
-    html("pre", {}, "# In the file of every node:\n" + row.config),
-    row.in_use ? "" : html("pre", {}, "# To plan the change in a running cluster:\n" + row.command),
+    html("pre", {}, row.steps),
   ];
 }
 

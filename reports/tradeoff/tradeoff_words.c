@@ -131,16 +131,32 @@ void tradeoff_append_guarantees(const struct tradeoff *tradeoff, const struct tr
 
 /* --- measurements ----------------------------------------------------------------------------- */
 
+/* Clients may send only reads or only writes, or too few of one kind. */
+static void append_latency(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
+                           struct buffer *to) {
+    static const char *const KINDS[] = {[A_READ] = "reads", [A_WRITE] = "writes"};
+    const struct interval times[] = {[A_READ] = row->reads[tradeoff->lead],
+                                     [A_WRITE] = row->writes[tradeoff->lead]};
+    enum request_kind first = interval_is_known(times[A_READ]) ? A_READ : A_WRITE;
+    enum request_kind other = first == A_READ ? A_WRITE : A_READ;
+    if (!interval_is_known(times[first])) {
+        text_append(to, "Latency is unknown (too few samples)");
+        return;
+    }
+    append_format(to, "%g %% of %s take at most ", tradeoff_lead_percent(tradeoff), KINDS[first]);
+    tradeoff_append_time(to, times[first].value);
+    if (interval_is_known(times[other])) {
+        append_format(to, ", of %s ", KINDS[other]);
+        tradeoff_append_time(to, times[other].value);
+    } else {
+        append_format(to, " (%s %s were timed)", times[other].requests == 0 ? "no" : "too few",
+                      KINDS[other]);
+    }
+}
+
 static void append_calm(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
                         struct buffer *to) {
-    if (!interval_is_known(tradeoff_time_of(tradeoff, row))) {
-        text_append(to, "Latency is unknown (too few samples)");
-    } else {
-        append_format(to, "%g %% of reads take at most ", tradeoff_lead_percent(tradeoff));
-        tradeoff_append_time(to, row->reads[tradeoff->lead].value);
-        text_append(to, ", of writes ");
-        tradeoff_append_time(to, row->writes[tradeoff->lead].value);
-    }
+    append_latency(tradeoff, row, to);
     if (!interval_is_known(row->fresh_after)) {
         text_append(to, "; how soon reads are fresh is unknown.");
     } else if (row->fresh_after.value > 0) {

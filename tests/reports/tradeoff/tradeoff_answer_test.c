@@ -5,6 +5,7 @@
 #include "harness/scenario/quorum_word.h"
 #include "harness/scenario/scenario_source.h"
 #include "reports/tradeoff/tradeoff_files.h"
+#include "reports/tradeoff/tradeoff_words.h"
 #include "server/text/quoting.h"
 
 #include <setjmp.h>
@@ -239,6 +240,32 @@ static void the_nearest_settings_miss_different_parts_and_keep_what_they_can(voi
     destroy(tradeoff);
 }
 
+static void a_latency_that_is_unknown_is_not_told_as_a_limit(void **state) {
+    (void)state;
+    static const struct interval KNOWN = {2e6, 2e6, 2e6, 1000}, FEW = {NAN, NAN, NAN, 3},
+                                 NONE = {NAN, NAN, NAN, 0};
+    static const struct {
+        const struct interval *reads, *writes;
+        const char *words;
+    } CASES[] = {{&KNOWN, &KNOWN, "of reads take at most 2.0 ms, of writes 2.0 ms;"},
+                 {&NONE, &KNOWN, "of writes take at most 2.0 ms (no reads were timed);"},
+                 {&KNOWN, &NONE, "of reads take at most 2.0 ms (no writes were timed);"},
+                 {&KNOWN, &FEW, "of reads take at most 2.0 ms (too few writes were timed);"},
+                 {&FEW, &NONE, "Latency is unknown (too few samples);"}};
+    struct tradeoff *tradeoff = given_figures(load(ONE_REGION), SETTINGS, SETTINGS_COUNT);
+    for (size_t i = 0; i < sizeof CASES / sizeof CASES[0]; i++) {
+        struct buffer told = {0};
+        tradeoff->rows->reads[tradeoff->lead] = *CASES[i].reads;
+        tradeoff->rows->writes[tradeoff->lead] = *CASES[i].writes;
+        tradeoff_append_measured(tradeoff, tradeoff->rows, &told);
+        buffer_put_u8(&told, 0);
+        if (strstr((const char *)told.data, CASES[i].words) == NULL)
+            fail_msg("no '%s' in: %s", CASES[i].words, (const char *)told.data);
+        buffer_deinit(&told);
+    }
+    destroy(tradeoff);
+}
+
 /* --- the lines for a node's file -------------------------------------------------------------- */
 
 /* The scenario on a cluster whose nodes have the row's lines in their files. */
@@ -316,6 +343,7 @@ int main(void) {
         cmocka_unit_test(a_setting_is_ruled_out_only_beyond_the_noise_and_never_advised_blind),
         cmocka_unit_test(the_nearest_settings_miss_different_parts_and_keep_what_they_can),
         cmocka_unit_test(answering_with_one_node_down_comes_first_unless_the_need_bounds_it),
+        cmocka_unit_test(a_latency_that_is_unknown_is_not_told_as_a_limit),
         cmocka_unit_test(every_row_is_read_back_from_its_lines),
         cmocka_unit_test(a_cache_that_needs_it_is_advised_to_keep_a_write_through_a_power_loss),
     };

@@ -44,7 +44,9 @@ class Needs(SimulatorTest):
         self.assertTrue(told.startswith("Use N=3 R=2 W=2, sloppy: false for keyspace default.\n"))
         self.assertEqual(next(iter(report)), "answer")
         self.assertIn(choice["config"], told)
-        self.assertIn("dunlin cluster keyspace n=3 r=2 w=2 sloppy=false\n", told)
+        self.assertEqual([line for line in told.splitlines() if line.startswith("dunlin ")],
+                         ["dunlin cluster keyspace n=3 r=2 w=2 sloppy=false",
+                          "dunlin cluster plan", "dunlin cluster commit --wait"])
         self.assertEqual([result["verdict"] for result in choice["results"]], ["met"] * 3)
         members = ", ".join(f"{{name: n{i}, address: '127.0.0.1:800{i}'}}" for i in (1, 2, 3))
         (self.folder / "n1.yaml").write_text(f"node: n1\nmembers: [{members}]\n" + choice["config"])

@@ -97,6 +97,8 @@ const claims = {
     assert.equal(await assertOneState(page), "R=2 W=2");
     await page.fill("[name=answered]", "10");
     assert.equal(await assertOneState(page), "R=1 W=3");
+    const steps = await page.textContent("#answer pre");
+    assert.match(steps, /keyspace n=3 r=1 w=3.*\n.* plan\n.* commit --wait/);
   },
 
   async "the grid and the plot have the table's figures, in every mode and fault"(page) {
