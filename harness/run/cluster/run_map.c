@@ -164,12 +164,15 @@ bool run_has_forgotten_a_removal(struct run *run) {
  * partitions move. */
 bool run_map_is_changing(struct run *run) {
     if (roll_is_stuck(run->roll)) {
+        if (roll_awaits_force(run->roll))
+            run_note_obstacle(run, "`force_out` has destroyed nodes, and no map could be forced");
+        else
+            run_note_obstacle(run, "most voters have lost their disks, and no map could be forced");
         struct bytes why = roll_force_refusal(run->roll);
-        run_note_obstacle(run, "%s, and no map could be forced%s%.*s",
-                          roll_awaits_force(run->roll) ? "`force_out` has destroyed nodes"
-                                                       : "most voters have lost their disks",
-                          why.size > 0 ? ": " : "", (int)why.size,
-                          why.size > 0 ? (const char *)why.data : "");
+        size_t size = strlen(run->why_not);
+        if (why.size > 0)
+            (void)snprintf(run->why_not + size, sizeof run->why_not - size, ": %.*s", (int)why.size,
+                           (const char *)why.data);
         return true;
     }
     for (uint32_t i = 0; i < ADMINISTRATORS; i++) {
