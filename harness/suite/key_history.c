@@ -19,6 +19,10 @@ bool access_shares_test(const struct key_accesses *run, const struct key_access 
     return run->ignores_tests || at->test == other->test;
 }
 
+bool access_is_same(const struct key_access *at, const struct key_access *other) {
+    return at->id.shape == other->id.shape && at->id.occurrence == other->id.occurrence;
+}
+
 bool access_has_effect(const struct key_access *at) {
     return at->writes && at->is_known && !at->is_error &&
            (at->before.value != at->after.value || at->before.deadline != at->after.deadline ||

@@ -9,6 +9,8 @@
 
 bool access_shares_test(const struct key_accesses *run, const struct key_access *at,
                         const struct key_access *other);
+/* Whether two runs without an earlier fault have this access in common, whatever its test. */
+bool access_is_same(const struct key_access *at, const struct key_access *other);
 bool access_has_effect(const struct key_access *at);
 bool access_is_script(const struct key_access *at);
 bool access_is_transaction(const struct key_access *at);

@@ -53,6 +53,7 @@ enum suite_verdict {
     SUITE_SKIPPED_ID,
     SUITE_CACHE_LOCK,
     SUITE_UNPLACED, /* From here to SUITE_UNJUDGED, a fault is not judged. */
+    SUITE_IN_SKIPPED_TEST,
     SUITE_RESENT_IN_VAIN,
     SUITE_OUT_OF_TIME,
     SUITE_UNNOTICED_LOSS,
@@ -81,6 +82,9 @@ struct experiment {
     uint32_t cost;  /* 0 for a test of under a second, and 1 more for each factor of four */
     uint32_t round; /* each kind and shape has one turn in a round */
     uint32_t rank;  /* how many shapes with its kind and command name come before it */
+    /* The command seems to come from a test that is skipped or fails. Its fault can lead to a
+     * finding, but not to a pass. */
+    bool cannot_pass;
     /* The command creates a key, and the suite always gives such keys a lifetime. */
     bool needs_lifetime;
     /* The part of the baseline that the fault can disturb: the command's test, and later tests that
@@ -97,6 +101,7 @@ struct finding {
     const struct key_access *culprit; /* The access of the baseline that the verdict is about. */
     /* If a batch asks for another try, its verdict is only a suspicion. */
     enum { RETRY_NONE, RETRY_LATER, RETRY_WITH_FEWER, RETRY_ALONE } retry;
+    bool is_misaimed;              /* Whether a run has hit another command, or none. */
     struct failed_test test;       /* without a name if none has failed */
     char story[SUITE_TEXT_MAX];    /* the commands from the fault on, or why there is no verdict */
     char data[2 * SUITE_TEXT_MAX]; /* What the command and its resend have done to their keys. */
@@ -197,6 +202,7 @@ struct suite {
     const char *scratch;
     const char *layers;   /* The directory for the files that runs write, or null. */
     bool starts_cold;     /* Whether runs do without the files of the first. */
+    bool drops_links;     /* Whether runs link no command to a test, although they could. */
     const char *selected; /* The tests to run, one on each line. Null means all. */
     uint64_t ends_at;     /* the budget, by wall_nanoseconds() */
     struct known_failures known;
@@ -275,6 +281,8 @@ bool suite_run_baseline(struct suite *suite);
 /* Returns the test that has sent this access of the baseline, or null if that is not known. */
 const struct test_section *suite_test_of(const struct suite *suite,
                                          const struct key_access *access);
+/* Whether commands are linked to tests by the runner's output, which can come late. */
+bool suite_links_by_output(const struct suite *suite);
 /* Whether this access of the baseline may be that of a test which fails without faults. */
 bool suite_may_hide_failure(const struct suite *suite, const struct key_access *access);
 /* Whether a test of this name has run and passed without faults, and none has failed. */

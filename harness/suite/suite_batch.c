@@ -11,20 +11,35 @@ struct batch {
     bool is_blurred; /* Whether something has failed that no single fault accounts for. */
 };
 
-/* An earlier fault may have left the key in another state. */
-static bool was_hit(const struct suite_run *run, const struct key_access *access) {
-    const struct key_access *target = suite_run_target(run, access);
-    return target != NULL && (target->place != access->place ||
-                              (target->before.value == 0) == (access->before.value == 0));
+static bool uses_key(const struct key_accesses *run, uint64_t key) {
+    for (uint32_t i = 0; i < run->count; i++) {
+        if (run->items[i].key == key)
+            return true;
+    }
+    return false;
 }
 
-/* Returns a test of the baseline, from `first` until before `end`, that no longer passes. */
+/* An earlier fault may have left the key in another state. Late output may have put the command of
+ * another test in this place. Its key is then another one of the baseline, and no random name. */
+static bool was_hit(const struct suite *suite, const struct suite_run *run,
+                    const struct key_access *access) {
+    const struct key_access *target = suite_run_target(run, access);
+    if (target == NULL || target->place != access->place)
+        return target != NULL;
+    bool is_another = suite_links_by_output(suite) && target->key != access->key &&
+                      uses_key(&suite->baseline, target->key);
+    return !is_another && (target->before.value == 0) == (access->before.value == 0);
+}
+
+/* Returns a test of the baseline, from `first` until before `end`, that does worse in the run. */
 static const struct test_section *
 find_failure(const struct suite *suite, const struct suite_run *run, uint32_t first, uint32_t end) {
     for (const struct test_section *test = suite->tests.items + first;
          test < suite->tests.items + end; test++) {
         const struct test_section *now = test_timeline_find(&run->probe.tests, test->id);
-        if (test->result == TEST_PASSED && (now == NULL || now->result != TEST_PASSED))
+        enum test_result result = now != NULL ? now->result : TEST_UNFINISHED;
+        if ((test->result == TEST_PASSED && result != TEST_PASSED) ||
+            (test->result == TEST_SKIPPED && result == TEST_FAILED))
             return test;
     }
     return NULL;
@@ -78,6 +93,19 @@ static bool all_escape(const struct batch *batch) {
     return fresh == batch->hits;
 }
 
+/* With late output, the command may belong to a later test, whose failure another fault seems to
+ * explain. */
+static bool may_fail_later_test(const struct batch *batch, const struct twins *twins,
+                                const struct experiment *experiment) {
+    const struct suite *suite = batch->suite;
+    for (uint32_t i = experiment->last->test + 1; i < suite->tests.count; i++) {
+        if (find_failure(suite, &batch->run, i, i + 1) != NULL &&
+            (!twins->control_fails || find_failure(suite, &batch->control, i, i + 1) == NULL))
+            return true;
+    }
+    return false;
+}
+
 static void judge_member(const struct batch *batch, struct finding *finding, uint32_t next_test) {
     struct twins twins = {batch->suite, &batch->run, &batch->control, .is_batch = true};
     if (suite_test_of(batch->suite, finding->experiment.access) != NULL) {
@@ -93,7 +121,9 @@ static void judge_member(const struct batch *batch, struct finding *finding, uin
     finding->experiment.needs_whole_suite |= batch->is_blurred || may_be_misplaced;
     if (finding->verdict >= FINDING_TWICE || may_be_misplaced)
         finding->retry = RETRY_ALONE;
-    else if (batch->is_blurred)
+    else if (batch->is_blurred ||
+             (finding->retry == RETRY_NONE && suite_links_by_output(batch->suite) &&
+              may_fail_later_test(batch, &twins, &finding->experiment)))
         finding->retry = RETRY_WITH_FEWER;
 }
 
@@ -121,7 +151,7 @@ void suite_judge_batch(const struct suite *suite, struct finding *findings, uint
     for (uint32_t i = count; i > 0; i--) {
         struct finding *finding = &findings[i - 1];
         const struct key_access *access = finding->experiment.access;
-        if (was_hit(&batch.run, access) && was_hit(&batch.control, access))
+        if (was_hit(suite, &batch.run, access) && was_hit(suite, &batch.control, access))
             judge_member(&batch, finding, next_test);
         else
             finding->retry = i == 1 ? RETRY_ALONE : RETRY_LATER;

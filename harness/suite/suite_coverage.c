@@ -10,6 +10,12 @@ const struct test_section *suite_test_of(const struct suite *suite,
     return section->test.name[0] != 0 && !suite->tests.is_unlinked ? section : NULL;
 }
 
+bool suite_links_by_output(const struct suite *suite) {
+    const struct test_timeline *tests = &suite->tests;
+    return !tests->is_reported && !tests->is_unlinked &&
+           (tests->count > 1 || tests->items[0].test.name[0] != 0);
+}
+
 /* A runner may hold its output back. The commands of several tests then seem to be those of the
  * first, and the others seem to send none. */
 bool suite_may_hide_failure(const struct suite *suite, const struct key_access *access) {
@@ -112,9 +118,13 @@ static void advise(struct suite *suite, const struct suite_coverage *coverage) {
     if (coverage->failing_tests > 0)
         suite_note(suite, "  %u of %u tests fail without faults. Fix them, or leave them out.",
                    coverage->failing_tests, coverage->tests);
-    if (suite->counts[SUITE_UNPLACED] > 0)
+    if (suite->counts[SUITE_UNPLACED] > 0 &&
+        (!suite->tests.is_reported || suite->tests.is_unlinked))
         suite_note(suite, "  The runner does not say which test sends each command, so all tests "
                           "must pass.");
+    if (suite->counts[SUITE_IN_SKIPPED_TEST] > 0)
+        suite_note(suite, "  Some writes seem to come from skipped tests. Let those tests run, or "
+                          "leave them out.");
     if (suite->counts[SUITE_RESENT_IN_VAIN] > 0)
         suite_note(suite, "  Some tests fail after any reconnection. --verbose names them.");
     if (suite->counts[SUITE_OUT_OF_TIME] > 0)

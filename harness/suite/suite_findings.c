@@ -30,6 +30,7 @@ static const struct {
     [SUITE_SKIPPED_ID] = {.title = "only skipped an id or a fencing token"},
     [SUITE_CACHE_LOCK] = {.title = "only affected a lock that guards a cache"},
     [SUITE_UNPLACED] = {.title = "may have hit a test that fails anyway, and do not count"},
+    [SUITE_IN_SKIPPED_TEST] = {.title = "may have hit a skipped test, and do not count"},
     [SUITE_RESENT_IN_VAIN] =
         {.title = "failed both twins although the write was resent, and do not count"},
     [SUITE_OUT_OF_TIME] = {.title = "kept the program waiting past the limit, and do not count"},

@@ -23,7 +23,10 @@ static bool perform(struct experiment_runs *runs, struct suite_run *run, enum pr
     run->probe.last_test = last != NULL && !experiment->needs_whole_suite ? last->id : 0;
     suite_run_with_fault(run, suite, fault, pause);
     runs->target = suite_run_target(&runs->run, runs->baseline);
-    bool has_hit = suite_run_target(run, runs->baseline) != NULL;
+    const struct key_access *hit = suite_run_target(run, runs->baseline);
+    bool has_hit = hit != NULL;
+    runs->finding->is_misaimed |=
+        has_hit ? !access_is_same(hit, runs->baseline) : run->outcome.kind >= OUTCOME_PASSED;
     if (!has_hit)
         (void)snprintf(runs->finding->story, SUITE_TEXT_MAX, "%s",
                        run->outcome.kind < OUTCOME_PASSED
@@ -120,6 +123,7 @@ void suite_judge(const struct suite *suite, struct finding *finding) {
          left > 0 && finding->verdict >= FINDING_TWICE; left--) {
         struct finding again = {.experiment = finding->experiment};
         judge_once(suite, &again);
+        finding->is_misaimed |= again.is_misaimed;
         if (again.verdict != finding->verdict)
             finding->verdict = SUITE_UNREPEATED;
     }

@@ -28,17 +28,18 @@ static void place_test(struct suite *suite, const struct test_section *test, boo
     struct suite_part *part = &suite->part;
     const char *name = test->test.name;
     bool has_run = test->result == TEST_PASSED || test->result == TEST_FAILED;
+    bool is_needed = test->result == TEST_FAILED || uses_keys;
     bool is_slow = test->took > suite->progress.slice / SLOW_SHARE_DIVISOR;
     if (!part->can_skip) {
         part->horizon += has_run;
-    } else if (is_slow && (test->result == TEST_UNFINISHED || (has_run && uses_keys))) {
+    } else if (is_slow && (test->result == TEST_UNFINISHED || uses_keys)) {
         append_format(&part->slow, "%s\n", name);
         suite_add(suite, SET_TESTS, test->id);
     } else if (part->chosen.size > SUITE_NAMES_BYTES_MAX) {
         part->is_last = false;
     } else if (test->result != TEST_UNFINISHED) {
         append_format(&part->seen, "%s\n", name);
-        if (has_run && (uses_keys || test->result == TEST_FAILED))
+        if (is_needed)
             append_format(&part->chosen, "%s%s", part->horizon++ > 0 ? "\n" : "", name);
     }
 }

@@ -120,7 +120,7 @@ static uint32_t cost_of(const struct test_section *test) {
     return cost;
 }
 
-/* A shape that only failing tests send is counted, but gets no fault. */
+/* Every command gets its fault, whatever its test's result, because the link may be wrong. */
 static void add_experiments(struct planner *planner, enum experiment_kind kind) {
     struct suite *suite = planner->suite;
     const struct key_accesses *run = &suite->baseline;
@@ -130,16 +130,13 @@ static void add_experiments(struct planner *planner, enum experiment_kind kind) 
         const struct test_section *test = suite_test_of(suite, access);
         bool is_per_key =
             !access->writes || (kind != EXPERIMENT_TWINS && access_is_transaction(access));
-        if ((access->event == last_event && !is_per_key) || !applies(planner, kind, access) ||
-            (test != NULL && test->result == TEST_SKIPPED))
+        if ((access->event == last_event && !is_per_key) || !applies(planner, kind, access))
             continue;
         last_event = access->event;
-        if (test == NULL || test->result == TEST_PASSED)
-            *LIST_ADD(&suite->plan) =
-                (struct experiment){kind, access, .cost = cost_of(test),
-                                    .needs_lifetime = needs_lifetime(planner, access)};
-        else if (suite->options.test == NULL)
-            suite_add(suite, SET_SHAPES, access->id.shape);
+        *LIST_ADD(&suite->plan) =
+            (struct experiment){kind, access, .cost = cost_of(test),
+                                .cannot_pass = test != NULL && test->result != TEST_PASSED,
+                                .needs_lifetime = needs_lifetime(planner, access)};
     }
 }
 
@@ -171,6 +168,12 @@ static uint32_t round_of(uint32_t index, uint32_t count) {
     return ROUNDS_MAX;
 }
 
+/* Faults that cannot lead to a pass take no turns from those that can. */
+static uint32_t *turns_of(struct planner *planner, const struct experiment *one) {
+    return counter(planner, &planner->rounds,
+                   hash_mix(hash_mix(experiment_subject(one), one->cost), one->cannot_pass));
+}
+
 static void spread(struct planner *planner) {
     struct suite *suite = planner->suite;
     uint32_t kept = 0;
@@ -178,15 +181,13 @@ static void spread(struct planner *planner) {
         struct experiment *one = &suite->plan.items[i];
         uint32_t *rank = counter(planner, &planner->ranks,
                                  hash_mix(hash64(bytes_of_text(one->access->name)), one->kind));
-        one->round =
-            (*counter(planner, &planner->rounds, hash_mix(experiment_subject(one), one->cost)))++;
+        one->round = (*turns_of(planner, one))++;
         one->rank = *rank;
         *rank += one->round == 0;
     }
     for (uint32_t i = 0; i < suite->plan.count; i++) {
         struct experiment one = suite->plan.items[i];
-        one.round = round_of(one.round, *counter(planner, &planner->rounds,
-                                                 hash_mix(experiment_subject(&one), one.cost)));
+        one.round = round_of(one.round, *turns_of(planner, &one));
         if (one.round < ROUNDS_MAX)
             suite->plan.items[kept++] = one;
     }
@@ -205,6 +206,8 @@ static int compare(const void *left, const void *right) {
         return a->cost < b->cost ? -1 : 1;
     if (a->round != b->round)
         return a->round < b->round ? -1 : 1;
+    if (a->cannot_pass != b->cannot_pass)
+        return a->cannot_pass ? 1 : -1;
     if (is_idempotent(a->access) != is_idempotent(b->access))
         return is_idempotent(a->access) ? 1 : -1;
     if (a->rank != b->rank)

@@ -7,6 +7,7 @@
 #include "harness/programs/program_output.h"
 #include "harness/programs/tracer/private_files.h"
 #include "harness/suite/junit_reader.h"
+#include "harness/suite/key_history.h"
 #include "harness/suite/runner_hooks.h"
 
 #include <stdlib.h>
@@ -236,6 +237,7 @@ void suite_run_begin(struct suite_run *run, const struct suite *suite, uint64_t 
         output_directory_remove(options.layer);
         CHECK(output_directory_make(options.layer));
     }
+    run->probe.tests.is_unlinked = suite->drops_links;
     run_program(run, suite, seed, options);
     bool is_unlinked =
         run->probe.fault == PROBE_NONE ? run->probe.tests.is_unlinked : suite->tests.is_unlinked;
@@ -277,7 +279,8 @@ const struct key_access *suite_run_target(const struct suite_run *run,
 }
 
 /* A runner's output can come later than the commands that follow it, as when `go test ./...` passes
- * it on. A test that seems to pass without reacting to a loss may not be the one that had it. */
+ * it on. A test that seems to pass without reacting to a loss may not be the one that had it. Nor
+ * may a test whose lost command seems to be resent by a later one. */
 bool suite_run_may_misplace(const struct suite_run *run, const struct key_access *access) {
     const struct test_timeline *tests = &run->probe.tests;
     const struct key_access *hit = suite_run_target(run, access),
@@ -285,6 +288,11 @@ bool suite_run_may_misplace(const struct suite_run *run, const struct key_access
     if (hit == NULL || tests->is_reported || tests->is_unlinked || hit->test + 1 == tests->count ||
         tests->items[hit->test].result == TEST_FAILED)
         return false;
+    struct key_accesses as_one_test = run->probe.accesses;
+    as_one_test.ignores_tests = true;
+    const struct key_access *resend = access_find_resend(&as_one_test, hit);
+    if (resend != NULL && resend->test != hit->test)
+        return true;
     for (const struct key_access *at = hit; at < end && at->test == hit->test; at++) {
         if (at->event != hit->event && at->sent_at >= hit->answered_at)
             return false;

@@ -247,14 +247,24 @@ static void postpone(struct suite_search *search, struct attempt *attempt, struc
     }
 }
 
-/* A fault that fails no further test may have hit one that fails anyway. */
+/* A fault without a finding counts only if a test that passes has met it. One that fails no further
+ * test may have hit a test that fails anyway. */
+static enum suite_verdict discount(const struct suite *suite, const struct finding *finding) {
+    const struct experiment *experiment = &finding->experiment;
+    bool shows_test = finding->verdict >= SUITE_ESCAPED && finding->verdict <= SUITE_NOTICED_TIME;
+    if (experiment->cannot_pass)
+        return suite_test_of(suite, experiment->access)->result == TEST_SKIPPED
+                   ? SUITE_IN_SKIPPED_TEST
+                   : SUITE_UNPLACED;
+    return !shows_test && suite_may_hide_failure(suite, experiment->access) ? SUITE_UNPLACED
+                                                                            : finding->verdict;
+}
+
 static void conclude(struct suite_search *search, struct attempt *attempt,
                      struct finding *finding) {
     struct suite *suite = search->suite;
-    bool shows_test = finding->verdict >= SUITE_ESCAPED && finding->verdict <= SUITE_NOTICED_TIME;
-    if (finding->verdict < SUITE_UNPLACED && !shows_test &&
-        suite_may_hide_failure(suite, finding->experiment.access))
-        finding->verdict = SUITE_UNPLACED;
+    if (finding->verdict < SUITE_UNPLACED)
+        finding->verdict = discount(suite, finding);
     finish(search, attempt, finding->verdict);
     if (finding->verdict == SUITE_UNJUDGED && suite->counts[SUITE_UNJUDGED] == 1)
         suite_note(suite, "A fault could not be judged: %s.", finding->story);

@@ -1,4 +1,5 @@
-/* Runs only the tests that a job's faults can disturb, where the runner allows that. */
+/* Runs only the tests that a job's faults can disturb, where the runner allows that. If the link to
+ * its test leads a fault astray, it is tried again without links. */
 #include "harness/suite/suite.h"
 
 #include "harness/suite/key_history.h"
@@ -17,7 +18,8 @@ static bool select_tests(const struct suite *suite, const struct finding *findin
     for (uint32_t i = 0; i < count; i++) {
         const struct experiment *experiment = &findings[i].experiment;
         const struct test_section *own = suite_test_of(suite, experiment->access);
-        if (own == NULL || !own->is_announced || experiment->needs_whole_suite)
+        if (own == NULL || !own->is_announced || experiment->needs_whole_suite ||
+            experiment->cannot_pass)
             return false;
         accesses += experiment->last - experiment->first + 1;
         for (const struct test_section *test = own;
@@ -52,8 +54,10 @@ counterpart(const struct suite *from, const struct key_access *access, const str
         before += at->test == access->test && is_alike(at, access);
     for (uint32_t i = 0; i < to->baseline.count; i++) {
         const struct key_access *at = &to->baseline.items[i];
-        if (to->tests.items[at->test].id == from->tests.items[access->test].id &&
-            is_alike(at, access) && before-- == 0)
+        if (from->drops_links || to->drops_links
+                ? access_is_same(at, access)
+                : to->tests.items[at->test].id == from->tests.items[access->test].id &&
+                      is_alike(at, access) && before-- == 0)
             return access_has_effect(at) == access_has_effect(access) ? at : NULL;
     }
     return NULL;
@@ -80,8 +84,10 @@ static bool confirm_at_once(const struct suite *selection, struct finding *findi
 static bool move_into(const struct suite *suite, struct finding *finding,
                       const struct suite *selection) {
     finding->culprit = counterpart(suite, finding->experiment.access, selection);
-    if (finding->culprit == NULL ||
-        selection->tests.items[finding->culprit->test].result != TEST_PASSED)
+    if (finding->culprit == NULL)
+        return false;
+    const struct test_section *test = suite_test_of(selection, finding->culprit);
+    if (!selection->drops_links && (test == NULL || test->result != TEST_PASSED))
         return false;
     finding->experiment.access = finding->culprit;
     experiment_find_reach(&finding->experiment, selection);
@@ -97,7 +103,10 @@ static bool judge_selection(const struct suite *suite, struct suite *selection,
     selection->baseline = baseline.probe.accesses;
     selection->tests = baseline.probe.tests;
     selection->outcome = baseline.outcome;
-    bool works = baseline.outcome.kind == OUTCOME_PASSED && baseline.tests.count == 0;
+    bool works =
+        selection->drops_links
+            ? baseline.outcome.kind >= OUTCOME_PASSED && !suite_run_is_worse(&baseline, suite, NULL)
+            : baseline.outcome.kind == OUTCOME_PASSED && baseline.tests.count == 0;
     for (uint32_t i = 0; i < count && works; i++) {
         moved[i] = findings[i];
         works = move_into(suite, &moved[i], selection) &&
@@ -118,6 +127,23 @@ static bool judge_selection(const struct suite *suite, struct suite *selection,
     return works;
 }
 
+/* A fault is aimed at a command by its test. Output that comes late in some runs moves the command
+ * to another test, so the whole suite is then judged as one. */
+static void judge_without_links(const struct suite *suite, struct finding *finding) {
+    struct suite unlinked = *suite;
+    struct finding again = {.experiment = finding->experiment};
+    unlinked.drops_links = true;
+    if (!judge_selection(suite, &unlinked, &again, 1)) {
+        again.verdict = SUITE_UNJUDGED;
+        again.culprit = again.experiment.access;
+        (void)snprintf(again.story, sizeof again.story, "runs without faults differ");
+    } else if (again.verdict < SUITE_UNPLACED && (suite->has_failed || suite->excluded.count > 0)) {
+        again.verdict = SUITE_UNPLACED;
+    }
+    if (finding->verdict != SUITE_UNREPEATED || again.verdict >= FINDING_TWICE)
+        *finding = again;
+}
+
 void suite_select_and_judge(const struct suite *suite, struct finding *findings, uint32_t count) {
     struct suite selection = *suite;
     struct buffer names = {0};
@@ -131,5 +157,8 @@ void suite_select_and_judge(const struct suite *suite, struct finding *findings,
     if (!is_selected || !(confirm_at_once(&selection, findings) ||
                           judge_selection(suite, &selection, findings, count)))
         judge(suite, findings, count);
+    if (count == 1 && findings->is_misaimed && findings->verdict < FINDING_TWICE &&
+        suite_links_by_output(suite))
+        judge_without_links(suite, findings);
     buffer_deinit(&names);
 }

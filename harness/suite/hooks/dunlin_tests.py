@@ -60,7 +60,8 @@ def follow_unittest(unittest: Any) -> None:
             trace = (errors + failures)[0][1].splitlines()
             tell("fail " + next((line for line in trace[1:] if line[:1].strip()), ""))
         else:
-            tell("fail" if surprises else "skip" if skips or expected else "pass")
+            is_skipped = any(skipped is test for skipped, _ in skips)  # Others are subtests.
+            tell("fail" if surprises else "skip" if is_skipped or expected else "pass")
         return result
 
     def add_error_and_tell(result: Any, test: Any, error: Any) -> None:
@@ -92,13 +93,14 @@ def pytest_runtest_logreport(report: Any) -> None:
 
 
 def pytest_runtest_logfinish(nodeid: str) -> None:
-    """A plugin that tries a failed test again gives its report another outcome, or drops it."""
+    """A plugin that tries a failed test again gives its report another outcome, or drops it. Only
+    the report of a subtest has a context."""
     reports = reports_of.pop(nodeid, [])
     crashes = [getattr(report.longrepr, "reprcrash", None) for report in reports
                if report.failed or report.outcome == "rerun"]
     if crashes:
         tell(f"fail {getattr(crashes[0], 'message', '')}")
-    elif any(report.skipped for report in reports):
+    elif any(report.skipped and not hasattr(report, "context") for report in reports):
         tell("skip")
     else:
         tell("pass" if any(report.when == "call" for report in reports) else "fail")

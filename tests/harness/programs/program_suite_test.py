@@ -321,9 +321,9 @@ class Coverage(SuiteTest):
         program = """db SET a 1; echo ok 1 - a; db SET b 1; echo not ok 2 - b
             db SET c 1; echo not ok 3 - c; db SET d 1; echo 'ok 4 - d # SKIP'; exit 1"""
         self.assertRegex(self.search(program, 6),
-                         r"(?s)2 of 3 tests fail.*judged 1 of 3 tests and 1 of 3 command shapes\n$")
-        self.search(program, 0, "--min-judged", "33")
-        self.search(program, 6, "--min-judged", "34")
+                         r"(?s)2 of 3 tests fail.*judged 1 of 3 tests and 1 of 4 command shapes\n$")
+        self.search(program, 0, "--min-judged", "25")
+        self.search(program, 6, "--min-judged", "26")
 
     def test_a_fault_in_an_unknown_test_counts_only_if_all_pass(self) -> None:
         program = "db SET a 1 || true; echo Ran 9 tests; "

@@ -7,11 +7,15 @@ import re
 import unittest
 
 from program_runs import shell
-from program_suite_test import SuiteTest, script
+from program_suite_test import TWICE, SuiteTest, script
 
 LOCKS = "test $(db SET l me NX | grep OK || db SET l me NX) = OK"
 OWN_LOCK = "SET NX on l: a retry is blocked by its own first attempt"
+DOUBLED = "INCR on n: an update takes effect twice"
 TWINS = ("--only", "twins")
+TELL = "tell() { echo $1 >>$DUNLIN_TEST_LOG; }\n"
+# With --keep-files, this counts the runs. The first two have no fault.
+COUNTS_RUNS = "echo >>runs; run=$(wc -l <runs)\n"
 
 
 class Results(SuiteTest):
@@ -23,7 +27,7 @@ class Results(SuiteTest):
             self.sim(*self.rerun_of(text), code=1)
 
     def test_a_hook_and_a_junit_file_tell_namesakes_apart(self) -> None:
-        self.finds(f"""tell() {{ echo $1 >>$DUNLIN_TEST_LOG; }}; tell 'begin a'; tell fail
+        self.finds(f"""{TELL}tell 'begin a'; tell fail
             tell 'begin a'; {LOCKS} && tell pass || tell fail; exit 1""", OWN_LOCK, *TWINS)
         self.finds(f"""{LOCKS} || failure='<flakyFailure/>'; echo "<a><testcase name='a'><failure/>
             </testcase><testcase name='a'>$failure</testcase></a>" >r.xml; exit 1""",
@@ -70,6 +74,60 @@ class B(unittest.TestCase):
             text = self.search(["node", "--test", f"--test-concurrency={files}",
                                 "--test-reporter=tap"], 6)
             self.assertEqual("tests run in parallel" in text, files == 2, text)
+
+
+class Links(SuiteTest):
+    """The link between a command and a test gives a name, and takes no command out of the search."""
+
+    def test_a_command_is_tried_whatever_the_result_of_its_test(self) -> None:
+        for end in ("echo 'ok 2 b # SKIP'", "echo 'not ok 2 b # TODO'", "echo not ok 2 b; exit 1"):
+            self.finds(f"db SET a 1; echo ok 1 a; {TWICE}; {end}", DOUBLED, *TWINS)
+        for end in ("skip", "fail"):
+            self.finds(f"""{TELL}tell 'begin a'; db SET a 1; tell pass
+                tell 'begin b'; {TWICE}; tell {end}""", DOUBLED, *TWINS)
+
+    def test_a_skipped_test_can_fail_by_a_fault_but_gives_no_pass(self) -> None:
+        self.finds(f"""{TELL}tell 'begin a'; db SET a 1 || tell fail; tell pass
+            tell 'begin b'; {LOCKS} && tell skip || tell fail""", OWN_LOCK, *TWINS)
+        self.assertIn("seem to come from skipped tests",
+                      self.search("db SET a 1; echo 'ok 1 a # SKIP'; echo ok 2 b", 6, *TWINS))
+
+    def test_skipped_tests_of_node_hide_no_command_of_a_parent_or_a_neighbour(self) -> None:
+        head = f"""const test = require("node:test"), {{execSync}} = require("child_process");
+            const pay = () => void execSync("{TWICE.replace("db", "redis-cli")}");"""
+        for tests in ('test("a", async (t) => { pay(); await t.test("b", {skip: true}) })',
+                      'test.skip("a"); test("b", pay); test.skip("c")'):
+            (self.directory / "a.test.js").write_text(head + tests)
+            self.finds(["node", "--test", "--test-reporter=tap"], DOUBLED, *TWINS)
+
+    def test_a_skipped_subtest_of_unittest_does_not_skip_its_test(self) -> None:
+        for command, code in ((TWICE, 1), ("db INCR n", 0)):
+            (self.directory / "test_a.py").write_text(f"""import os, unittest
+class A(unittest.TestCase):
+    def test_pays(self):
+        os.system({command.replace("db", "redis-cli")!r})
+        with self.subTest(): self.skipTest("later")
+""")
+            self.assertIn("judged 1 of 1 tests",
+                          self.search(["python3", "-m", "unittest"], code, *TWINS))
+
+    def test_output_that_is_late_only_in_some_runs_leads_no_fault_astray(self) -> None:
+        # The fault would miss its command, or hit the harmless one of the other test.
+        for first, second in (("db SET a 1", TWICE), ("db INCR n:1", TWICE.replace("n", "n:2"))):
+            for late in ("$run -le 2", "$run -gt 2"):
+                (self.directory / "runs").write_text("")
+                self.search(f"""{COUNTS_RUNS}[ {late} ] || echo ok 1 a; {first} || true
+                    [ {late} ] && echo ok 1 a || echo ok 2 b
+                    {second}; [ {late} ] && echo ok 2 b; echo ok 3 c""", 1, *TWINS, "--keep-files")
+
+    def test_a_result_between_a_command_and_its_resend_hides_nothing(self) -> None:
+        self.finds("""db INCR n || lost=1; db GET a; echo ok 1 a
+            test -z $lost || db INCR n; echo ok 2 b""", DOUBLED, *TWINS)
+
+    def test_the_fault_of_a_later_test_does_not_explain_a_failure_by_late_output(self) -> None:
+        self.finds("""added=$(db SADD s x || db SADD s x); echo ok 1 a
+            db SET b 1 && test $added = 1 || printf 'not '; echo ok 2 b""",
+                   "SADD on s: an unanswered write is taken as not done", *TWINS)
 
 
 class Pushes(SuiteTest):
