@@ -101,6 +101,7 @@ struct finding {
     const struct key_access *culprit; /* The access of the baseline that the verdict is about. */
     /* If a batch asks for another try, its verdict is only a suspicion. */
     enum { RETRY_NONE, RETRY_LATER, RETRY_WITH_FEWER, RETRY_ALONE } retry;
+    enum suite_verdict unrepeated; /* The finding that some runs have shown, and others not. */
     bool is_misaimed;              /* Whether a run has hit another command, or none. */
     struct failed_test test;       /* without a name if none has failed */
     char story[SUITE_TEXT_MAX];    /* the commands from the fault on, or why there is no verdict */
@@ -176,7 +177,8 @@ enum progress_set {
     SET_TESTS,
     SET_JUDGED_TESTS,
     SET_FAILING_TESTS,
-    SET_TRIED, /* The experiments that were judged, and their subjects. */
+    SET_TRIED,      /* The experiments that were judged, and their subjects. */
+    SET_UNREPEATED, /* The identities of findings that did not repeat. */
     SET_SEEN_NAMES,
     SET_LEFT_KEYS, /* The keys that existed at the end of a part. */
     PROGRESS_SETS

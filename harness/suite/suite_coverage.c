@@ -139,6 +139,17 @@ static void advise(struct suite *suite, const struct suite_coverage *coverage) {
                           "share files or ports, add --jobs 1.");
 }
 
+/* Another fault may have confirmed the same finding. */
+static bool has_unrepeated_finding(const struct suite *suite) {
+    uint64_t identity;
+    for (size_t at = 0;
+         id_map_next(&suite->progress.sets[SET_UNREPEATED], &at, &identity) != NULL;) {
+        if (suite_find_report(suite, identity) == NULL)
+            return true;
+    }
+    return false;
+}
+
 bool suite_check_coverage(struct suite *suite, const struct suite_coverage *coverage) {
     uint64_t share = suite->options.min_judged;
     if (coverage->shapes == 0)
@@ -146,6 +157,9 @@ bool suite_check_coverage(struct suite *suite, const struct suite_coverage *cove
     if (suite->counts[FINDING_OTHER_DATABASE] + suite->counts[SUITE_OTHER_DATABASE] > 0 &&
         coverage->judged_shapes == 0)
         suite_note(suite, "No write can be judged while resends land in another database.");
+    else if (has_unrepeated_finding(suite))
+        suite_note(suite, "A suspicion that did not repeat prevents a pass. The program may have "
+                          "the bug only at times, or a test may be flaky.");
     else if (coverage->judged_shapes == 0 || suite->is_opaque)
         suite_note(suite, "No fault was judged inside a test that is known to pass.");
     else if (suite->unconfirmed > 0)

@@ -36,7 +36,7 @@ static const struct {
     [SUITE_OUT_OF_TIME] = {.title = "kept the program waiting past the limit, and do not count"},
     [SUITE_UNNOTICED_LOSS] = {.title = "dropped a last item that no test misses, and do not count"},
     [SUITE_OTHER_DATABASE] = {.title = "were resent into another database, and do not count"},
-    [SUITE_UNREPEATED] = {.title = "gave a result that did not repeat: the suite is flaky"},
+    [SUITE_UNREPEATED] = {.title = "showed a finding that did not repeat, and prevent a pass"},
     [SUITE_UNJUDGED] = {.title = "could not be judged"},
     [SUITE_SKIPPED] = {.title = "needed no run of their own, after an earlier result"},
     [FINDING_TWICE] =

@@ -115,17 +115,34 @@ static void judge_once(const struct suite *suite, struct finding *finding) {
     suite_run_end(&runs.run);
 }
 
-/* A finding must be seen twice, or three times in wall time. A batch counts as one of them. */
+static struct finding judge_again(const struct suite *suite, struct finding *finding) {
+    struct finding again = {.experiment = finding->experiment};
+    judge_once(suite, &again);
+    finding->is_misaimed |= again.is_misaimed;
+    again.is_misaimed = finding->is_misaimed;
+    return again;
+}
+
+static void mark_unrepeated(struct finding *finding) {
+    finding->unrepeated = finding->verdict;
+    finding->verdict = SUITE_UNREPEATED;
+}
+
+/* A finding must be seen twice, or three times in wall time. A batch counts as one of them. Its
+ * other faults may have caused a suspicion, which is dropped if the fault twice shows nothing. */
 void suite_judge(const struct suite *suite, struct finding *finding) {
+    enum suite_verdict suspected = finding->experiment.suspected;
     judge_once(suite, finding);
-    for (int left =
-             suite->options.has_wall_time + (finding->verdict != finding->experiment.suspected);
+    if (suspected >= FINDING_TWICE && finding->verdict < FINDING_TWICE &&
+        finding->verdict != SUITE_UNJUDGED) {
+        *finding = judge_again(suite, finding);
+        if (finding->verdict >= FINDING_TWICE)
+            mark_unrepeated(finding);
+    }
+    for (int left = suite->options.has_wall_time + (finding->verdict != suspected);
          left > 0 && finding->verdict >= FINDING_TWICE; left--) {
-        struct finding again = {.experiment = finding->experiment};
-        judge_once(suite, &again);
-        finding->is_misaimed |= again.is_misaimed;
-        if (again.verdict != finding->verdict)
-            finding->verdict = SUITE_UNREPEATED;
+        if (judge_again(suite, finding).verdict != finding->verdict)
+            mark_unrepeated(finding);
     }
     if (finding->verdict >= FINDING_TWICE && finding->sender == SENDER_UNKNOWN)
         finding_find_sender(finding, suite);

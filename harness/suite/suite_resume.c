@@ -14,7 +14,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-enum { FORMAT_VERSION = 2, FILE_BYTES_MAX = 256 << 20 };
+enum { FORMAT_VERSION = 3, FILE_BYTES_MAX = 256 << 20 };
 
 static uint64_t checksum_of(const struct suite *suite, struct bytes body) {
     const char *scope[] = {suite->options.file, suite->options.config, suite->options.only,

@@ -260,12 +260,31 @@ static enum suite_verdict discount(const struct suite *suite, const struct findi
                                                                             : finding->verdict;
 }
 
+static void keep_unrepeated(struct suite *suite, struct finding suspected) {
+    struct buffer line = {0};
+    suspected.verdict = suspected.unrepeated;
+    if (suite_has(suite, SET_UNREPEATED, finding_identity(&suspected)))
+        return;
+    suite_add(suite, SET_UNREPEATED, finding_identity(&suspected));
+    finding_append_line(&suspected, suite, &line);
+    suite_note(suite, "Suspected, but it did not repeat:\n  %.*s", (int)line.size - 1,
+               (const char *)line.data);
+    buffer_deinit(&line);
+}
+
 static void conclude(struct suite_search *search, struct attempt *attempt,
                      struct finding *finding) {
     struct suite *suite = search->suite;
     if (finding->verdict < SUITE_UNPLACED)
         finding->verdict = discount(suite, finding);
+    if (finding->verdict == SUITE_UNJUDGED && attempt->suspicion != 0) {
+        finding->verdict = SUITE_UNREPEATED;
+        finding->unrepeated = attempt->experiment->suspected;
+        finding->culprit = attempt->suspect;
+    }
     finish(search, attempt, finding->verdict);
+    if (finding->verdict == SUITE_UNREPEATED)
+        keep_unrepeated(suite, *finding);
     if (finding->verdict == SUITE_UNJUDGED && suite->counts[SUITE_UNJUDGED] == 1)
         suite_note(suite, "A fault could not be judged: %s.", finding->story);
     if (suite->options.is_verbose) {

@@ -70,15 +70,17 @@ static void judge(const struct suite *suite, struct finding *findings, uint32_t 
         suite_judge_batch(suite, findings, count);
 }
 
-/* If a test alone shows what a batch has shown, it needs no baseline of its own. */
+/* If a test alone shows what a batch has shown, even at times, it needs no baseline of its own. */
 static bool confirm_at_once(const struct suite *selection, struct finding *finding) {
     struct finding seen = *finding;
     if (finding->experiment.suspected < FINDING_TWICE)
         return false;
     suite_judge(selection, &seen);
-    if (seen.verdict == finding->experiment.suspected)
-        *finding = seen;
-    return seen.verdict == finding->experiment.suspected;
+    if (seen.verdict != finding->experiment.suspected &&
+        seen.unrepeated != finding->experiment.suspected)
+        return false;
+    *finding = seen;
+    return true;
 }
 
 static bool move_into(const struct suite *suite, struct finding *finding,

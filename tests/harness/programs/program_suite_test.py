@@ -330,6 +330,17 @@ class Coverage(SuiteTest):
         self.assertIn("judged 9 of 9 tests", self.search(program, 0))
         self.assertIn("all tests must pass", self.search(program + "echo 'FAIL: a (b)'; false", 6))
 
+    def test_a_suspicion_that_does_not_repeat_prevents_a_pass(self) -> None:
+        # The bug shows in the runs of the pattern. The third run is the first with a fault. With
+        # several keys it is a batch, whose suspicion alone may be due to its other faults.
+        for others, runs, code in (("", "3", 6), ("a b", "3|7", 6), ("a b", "3", 0)):
+            (self.directory / "runs").write_text("")
+            text = self.search(f"""echo >>runs; for key in {others}; do db SET $key 1 || true; done
+                db INCR n || case $(wc -l <runs) in {runs}) db INCR n; esac""", code,
+                               "--keep-files", "--min-judged", "0")
+            self.assertEqual(bool(re.search("did not repeat:\n  twins.*INCR on n", text)),
+                             code == 6, text)
+
     def test_a_rerun_passes_only_if_its_test_runs_and_passes(self) -> None:
         file = self.directory / "tests"
         for passing, *others in (
