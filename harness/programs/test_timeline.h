@@ -35,7 +35,7 @@ struct test_timeline {
      * nothing. */
     bool is_unlinked;
     bool has_gap;        /* Whether a part of the output was left out. */
-    uint32_t open_files; /* How many files of `node --test` are running. */
+    uint32_t open_files; /* How many files of `node --test`, or workers of pytest, are running. */
     uint32_t omitted;    /* How many tests a hook has left out as those of earlier parts. */
     uint32_t printed_passes, printed_total,
         printed_skips; /* The counts in the runner's summary, or 0. */

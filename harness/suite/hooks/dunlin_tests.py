@@ -10,10 +10,12 @@ LOG = os.open(os.environ.get("DUNLIN_TEST_LOG", os.devnull), os.O_WRONLY | os.O_
 STOP = os.environ.get("DUNLIN_TEST_STOP")
 write = os.write  # Tests may replace the function with a mock.
 reports_of: Dict[str, List[Any]] = {}
+is_controller = False  # That of pytest-xdist runs no test, and repeats what its workers report.
 
 
 def tell(line: str) -> None:
-    write(LOG, line.replace("\n", " ").encode(errors="replace") + b"\n")
+    if not is_controller:
+        write(LOG, line.replace("\n", " ").encode(errors="replace") + b"\n")
 
 
 def read_skipped() -> Set[str]:
@@ -72,6 +74,15 @@ def follow_unittest(unittest: Any) -> None:
         add_error(result, test, error)
 
     unittest.TestCase.run, unittest.TestResult.addError = run_and_tell, add_error_and_tell
+
+
+def pytest_sessionstart(session: Any) -> None:
+    """Several workers run side by side, even if their tests happen not to overlap."""
+    global is_controller
+    is_controller = session.config.pluginmanager.hasplugin("dsession")
+    if hasattr(session.config, "workerinput"):
+        tell("open")
+        session.config.add_cleanup(lambda: tell("close"))
 
 
 def pytest_collection_modifyitems(items: List[Any]) -> None:

@@ -94,6 +94,15 @@ class Runners(ProgramTest):
     def test_pytest(self):
         self.follows("test_shop.py", PYTHON, sys.executable, "-m", "pytest", "-q")
 
+    def test_pytest_counts_each_test_of_its_workers_once(self):
+        (self.directory / "test_a.py").write_text("import os\n" + "".join(
+            f"def test_{key}(): os.system('redis-cli SET {key} 1')\n" for key in "abc"))
+        for workers in (1, 2):
+            text = self.sim("test", "--budget", "500", "--", sys.executable, "-m", "pytest",
+                            f"-n{workers}", code=0).stdout
+            self.assertIn("judged 3 of 3 tests", text)
+            self.assertEqual("tests run in parallel" in text, workers == 2, text)
+
     def test_unittest(self):
         self.follows("test_shop.py", PYTHON, sys.executable, "-m", "unittest")
 
