@@ -117,6 +117,7 @@ enum finding_text {
     TEXT_CAUSE,
     TEXT_SUBJECT,
     TEXT_HARM,
+    TEXT_SENDING_TEST, /* Empty if that is the test that fails, or is not known. */
     TEXT_TEST,
     TEXT_REASON,
     TEXT_BECAUSE,

@@ -174,22 +174,29 @@ static void append_option(struct buffer *to, const char *before, const char *val
     append_shell_word(to, value);
 }
 
-/* A fix must not pass because its test no longer runs. */
+/* Returns the test that has sent the command, unless that is the one that fails. Only a runner that
+ * names each test at its beginning tells a parent's commands from those of its subtests. */
+static const char *name_other_sender(const struct suite *suite, const struct finding *finding) {
+    const struct test_section *own = suite_test_of(suite, finding->culprit);
+    return own != NULL && own->is_announced && strcmp(own->test.name, finding->test.name) != 0
+               ? own->test.name
+               : "";
+}
+
+/* A fix must not pass because its test no longer runs, or the later one that notices the bug. */
 static void append_demand(const struct suite *suite, const struct finding *finding,
                           struct buffer *to) {
     const struct test_section *own = suite_test_of(suite, finding->experiment.access);
     if (own != NULL && !suite_test_passes(suite, own->test.name)) /* A namesake fails. */
         own = NULL;
-    if (own != NULL)
-        append_option(to, " --test ",
-                      suite_test_passes(suite, finding->test.name) ? finding->test.name
-                                                                   : own->test.name);
-    else if (suite->outcome.passes > 0)
+    bool needs_others = own == NULL || (finding->test.name[0] != 0 &&
+                                        strcmp(finding->test.name, own->test.name) != 0);
+    if (own != NULL && (own->is_announced || !needs_others))
+        append_option(to, " --test ", own->test.name);
+    if (needs_others && suite->outcome.passes > 0)
         append_format(to, " --min-tests %u", suite->outcome.passes);
-    bool is_independent =
-        own != NULL && finding->experiment.last->test == finding->experiment.first->test &&
-        (finding->test.name[0] == 0 || strcmp(finding->test.name, own->test.name) == 0);
-    if (suite->selected != NULL && is_independent)
+    if (suite->selected != NULL && !needs_others &&
+        finding->experiment.last->test == finding->experiment.first->test)
         text_append(to, " --alone");
 }
 
@@ -235,6 +242,7 @@ struct finding_report finding_describe(const struct finding *finding, struct sui
     append_cause(finding, &texts[TEXT_CAUSE]);
     append_subject(suite, finding, &texts[TEXT_SUBJECT]);
     text_append(&texts[TEXT_HARM], TEXTS[finding->verdict].title);
+    text_append(&texts[TEXT_SENDING_TEST], name_other_sender(suite, finding));
     text_append(&texts[TEXT_TEST], finding->test.name);
     text_append(&texts[TEXT_REASON], finding->test.reason);
     text_append(&texts[TEXT_BECAUSE], is_inherent ? INHERENT : TEXTS[finding->verdict].what);

@@ -242,15 +242,18 @@ static void keep_wanted(struct suite *suite, bool names_fault) {
     for (uint32_t i = 0; i < suite->plan.count; i++) {
         struct experiment one = suite->plan.items[i];
         bool is_wanted = reaches_wanted_test(suite, &one);
-        one.needs_whole_suite = names_fault && is_named(suite, &one);
-        is_found |= one.needs_whole_suite;
-        if (is_wanted && one.needs_whole_suite) {
+        bool has_name = names_fault && is_named(suite, &one);
+        /* With --min-tests, a fix also demands other tests, which may notice the bug. */
+        one.needs_whole_suite = has_name || (names_fault && suite->options.test != NULL &&
+                                             suite->options.min_tests > 0);
+        is_found |= has_name;
+        if (is_wanted && has_name) {
             suite->plan.items[0] = one;
             suite->plan.count = 1;
             id_map_deinit(&suite->progress.sets[SET_SHAPES]);
             return;
         }
-        if (is_wanted || one.needs_whole_suite)
+        if (is_wanted || has_name)
             suite->plan.items[kept++] = one;
     }
     suite->plan.count = kept;

@@ -37,9 +37,16 @@ static void append_known_entry(const struct suite *suite, const struct finding_r
     text_append(to, "}\n");
 }
 
-static const char *test_of(const struct finding_report *finding) {
-    const char *name = finding->texts[TEXT_TEST];
-    return name[0] != 0 ? name : "none fails, but the keys show it";
+static void append_tests(const struct finding_report *finding, const char *separator,
+                         struct buffer *to) {
+    const char *sender = finding->texts[TEXT_SENDING_TEST], *failed = finding->texts[TEXT_TEST];
+    if (sender[0] != 0)
+        append_format(to, "%s sends the command%s", sender, separator);
+    if (failed[0] == 0)
+        text_append(to, "none fails, but the keys show it");
+    else
+        append_format(to, "%s%s", failed, sender[0] != 0 ? " fails" : "");
+    buffer_put_u8(to, 0);
 }
 
 static void append_field(struct buffer *to, const char *label, int width, const char *lines) {
@@ -53,7 +60,10 @@ static void append_field(struct buffer *to, const char *label, int width, const 
 static void append_details(const struct finding_report *finding, bool is_brief, struct buffer *to) {
     enum { WIDTH = 10 };
     const char *const *texts = finding->texts;
-    append_field(to, "test", WIDTH, test_of(finding));
+    struct buffer tests = {0};
+    append_tests(finding, "\n", &tests);
+    append_field(to, "test", WIDTH, (const char *)tests.data);
+    buffer_deinit(&tests);
     append_field(to, "", WIDTH, texts[TEXT_REASON]);
     append_field(to, "because", WIDTH,
                  is_brief ? "As above, any resend of this command applies it twice."
@@ -80,8 +90,11 @@ static void add_to_page(const struct suite *suite, const struct finding_report *
                      texts[TEXT_REMEDY]);
     document_add(page, BLOCK_HEADING, finding->is_known ? TONE_DOUBT : TONE_BAD, "%s: %s%s",
                  texts[TEXT_SUBJECT], texts[TEXT_HARM], finding->is_known ? " (known)" : "");
-    document_add(page, BLOCK_PARAGRAPH, TONE_PLAIN, "Test: %s. %s", test_of(finding),
+    struct buffer tests = {0};
+    append_tests(finding, "; ", &tests);
+    document_add(page, BLOCK_PARAGRAPH, TONE_PLAIN, "Test: %s. %s", (const char *)tests.data,
                  texts[TEXT_REASON]);
+    buffer_deinit(&tests);
     if (!is_inherent)
         document_add(page, BLOCK_PARAGRAPH, TONE_PLAIN, "%s", texts[TEXT_BECAUSE]);
     document_add_code(page, bytes_of_text(texts[TEXT_STORY]));

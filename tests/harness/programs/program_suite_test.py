@@ -398,7 +398,7 @@ for name in (f"{a}{b}" for a in "ghijk" for b in "lmnopqrstu"):
                "else db('PING')"
         text = self.finds(self.runner(test), "INCR on n: an update takes effect twice",
                           "--keep-files")
-        self.assertRegex(text, "test +go")
+        self.assertRegex(text, "test +gm sends the command\n +go fails")
         self.assertEqual(self.runs(), [50, 50, 5, 5, 5, 5])
 
     def test_a_test_that_needs_the_others_is_not_run_alone(self) -> None:

@@ -7,6 +7,7 @@ Needs `scripts/install deep`. scripts/checks/check-runners runs this with the ne
 """
 import os
 import re
+import shlex
 import shutil
 import subprocess
 import sys
@@ -102,6 +103,22 @@ class Runners(ProgramTest):
                             f"-n{workers}", code=0).stdout
             self.assertIn("judged 3 of 3 tests", text)
             self.assertEqual("tests run in parallel" in text, workers == 2, text)
+
+    def test_pytest_names_the_test_that_sends_and_the_one_that_a_shared_fixture_fails(self):
+        source = """import os, pytest
+@pytest.fixture(scope="module")
+def replies():
+    yield (all := [])
+    assert all == ["1\\n"]
+def test_a(replies): replies.append(os.popen("redis-cli {0} || redis-cli {0}").read())
+def test_b(replies): assert os.system("redis-cli SET b 1 || redis-cli SET b 1") == 0
+"""
+        (self.directory / "test_m.py").write_text(source.format("SADD s x"))
+        text = self.sim("test", "--budget", "500", "--", sys.executable, "-m", "pytest",
+                        code=1).stdout
+        self.assertRegex(text, r"test +test_m.py::test_a sends the command\n +\S+test_b fails")
+        (self.directory / "test_m.py").write_text(source.format("HSET h x 1"))
+        self.sim(*shlex.split(re.findall("rerun +(.*)", text)[0])[1:], code=1)
 
     def test_unittest(self):
         self.follows("test_shop.py", PYTHON, sys.executable, "-m", "unittest")
