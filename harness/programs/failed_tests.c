@@ -34,6 +34,7 @@ static const struct {
     /* node --test, Jest, Vitest */
     {.pattern = "^● Console$|^● .* Warning"},
     {.pattern = "^✖ (.+) \\([0-9.]+ms\\)$"},
+    {.pattern = "^✖ (.+) \\([0-9.]+ms\\) # (EXPECTED FAILURE)$"},
     {.pattern = "^● (.+)"},
     {.pattern = "^FAIL +(.+ > .+)"},
     /* RSpec, cargo test, Gradle, Maven */

@@ -40,16 +40,19 @@ static bool is_directive(const char *rest) {
            (word > rest || ends_word(word[strlen("skip")]));
 }
 
-/* An unknown directive is part of the name, except for node-tap's time, which differs by run. */
+/* An unknown directive is part of the name, except for node-tap's time, which differs by run. A test
+ * of Node.js that fails as expected is "ok", and says as little as one that is skipped. */
 static void take_description(const char *text, struct tap_point *point) {
     struct buffer name = {0};
     bool may_delimit = true, has_delimiter = false;
     for (const char *at = text; *at != 0; at++) {
         bool is_escape = at[0] == '\\' && (at[1] == '\\' || at[1] == '#');
         if (*at == '#' && may_delimit && !has_delimiter) {
-            if (is_directive(at + 1))
+            bool must_fail = after_word(at, "# EXPECTED FAILURE") != NULL;
+            if (is_directive(at + 1) || (must_fail && point->result == TEST_PASSED))
                 point->result = TEST_SKIPPED;
-            if (point->result == TEST_SKIPPED || strncmp(at, "# time=", strlen("# time=")) == 0)
+            if (point->result == TEST_SKIPPED || must_fail ||
+                strncmp(at, "# time=", strlen("# time=")) == 0)
                 break;
             has_delimiter = ends_word(at[1]);
         }

@@ -18,6 +18,7 @@ static const struct {
     {"not ok 1 - a \\#b\n  ---\n  error: |-\n    not ok 2 - c\n    ● d\n  ...\n", "a #b"},
     {"{\"Action\":\"fail\",\"Package\":\"a\",\"Test\":\"TestPay\",\"Elapsed\":0}\n", "TestPay"},
     {"✖ pays (1.5ms)\n✖ failing tests:\n", "pays"},
+    {"✖ pays (1.5ms) # EXPECTED FAILURE\n⚠ later (1ms) # TODO\n", "pays"},
     {"Failures:\n  1) shop pays\nrspec ./a_spec.rb:4 # shop pays\n", "shop pays"},
     {"  1) Failure:\nShop#test_pays [a.rb:4]:\n", "Shop#test_pays"},
     {"There was 1 error:\n\n1) A::pays\nThere was 1 skipped test:\n1) A::later\n", "A::pays"},

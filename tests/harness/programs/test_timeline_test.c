@@ -46,6 +46,7 @@ static void tap_is_read_by_its_specification(void **state) {
         {"not ok 1 a # ToDo\nok 2 b # Skipped: no\nok 3 - #SkIp\n", "~a|~b|~test 3"},
         {"not ok 1 a#skip\nnot ok 2 a #skipAll\nok 3 a # b # todo\n",
          "-a#skip|-a #skipAll|+a # b # todo"},
+        {"ok 1 - a # EXPECTED FAILURE bug 12\nnot ok 2 - b # EXPECTED FAILURE\n", "~a|-b"},
         {"ok 1 - a # time=3ms\nok 2 - -1 is refused\n", "+a|+-1 is refused"},
         {"ok\nokay 1\nok  \tshop\t0.1s\n1..3\nnot ok\nok - a\nok 3rd\nok\n", "-test 1|+a|+3rd"},
         {"not ok 1 a\nok 2 a\nnot ok 3 a\n", "-a|+a'|-a''"},
