@@ -122,9 +122,25 @@ struct pipeline {
     bool may_hide_stages; /* Whether `stages` may be set where it cannot be seen from here. */
 };
 
+/* Returns the value of a key, or null. GitLab reads YAML with Ruby, where the last entry of a mapping
+ * wins, also if that is a merge key. In a list of mappings to merge, the first one wins. */
+static const struct tree *find_merged(const struct tree *tree, const char *key) {
+    const struct tree *found = NULL;
+    for (uint32_t i = 0; tree != NULL && found == NULL && i < tree->count; i++) {
+        const struct tree *child =
+            tree->children[tree->kind == TREE_LIST ? i : tree->count - 1 - i];
+        if (tree->kind == TREE_LIST || strcmp(child->key, "<<") == 0)
+            found = find_merged(child, key);
+        else if (strcmp(child->key, key) == 0)
+            found = child;
+    }
+    return found;
+}
+
 /* `include` is one entry or a list, and an entry is a path or a mapping. */
 static void take_include(struct pipeline *pipeline, const struct tree *entry) {
-    const char *path = entry->kind == TREE_MAPPING ? tree_text(entry, "local") : entry->text;
+    const struct tree *local = entry->kind == TREE_MAPPING ? find_merged(entry, "local") : entry;
+    const char *path = local != NULL ? local->text : NULL;
     bool is_job = path != NULL && strcmp(path + (path[0] == '/'), GITLAB_FILE) == 0;
     pipeline->includes_job |= is_job;
     pipeline->may_hide_stages |= !is_job;
@@ -140,12 +156,12 @@ static struct pipeline read_pipeline(const struct init *init) {
                                                                  : NULL};
     /* A file that begins with `spec` has its jobs in a second document. */
     if (pipeline.tree != NULL)
-        pipeline.may_hide_stages =
-            tree_find(pipeline.tree, "stages") != NULL || tree_find(pipeline.tree, "spec") != NULL;
+        pipeline.may_hide_stages = find_merged(pipeline.tree, "stages") != NULL ||
+                                   find_merged(pipeline.tree, "spec") != NULL;
     else
         pipeline.may_hide_stages = is_read ? text.size > 0 : access(path, F_OK) == 0;
     buffer_deinit(&text);
-    const struct tree *include = pipeline.tree == NULL ? NULL : tree_find(pipeline.tree, "include");
+    const struct tree *include = find_merged(pipeline.tree, "include");
     if (include != NULL && include->kind != TREE_LIST)
         take_include(&pipeline, include);
     for (uint32_t i = 0; include != NULL && include->kind == TREE_LIST && i < include->count; i++)
@@ -156,7 +172,7 @@ static struct pipeline read_pipeline(const struct init *init) {
 /* GitLab refuses the whole pipeline if `stages` lacks the stage of one job. Every pipeline has
  * .post, but one with only .pre and .post does not run, so that stage is the last resort. */
 static const char *choose_stage(const struct pipeline *pipeline) {
-    const struct tree *stages = pipeline->tree == NULL ? NULL : tree_find(pipeline->tree, "stages");
+    const struct tree *stages = find_merged(pipeline->tree, "stages");
     const char *chosen = NULL;
     for (uint32_t i = 0; stages != NULL && stages->kind == TREE_LIST && i < stages->count; i++) {
         const char *name = stages->children[i]->text;
@@ -177,7 +193,7 @@ static void create_gitlab_job(struct init *init) {
     text_append(&text, GITLAB_INCLUDE);
     /* A second key `include` would replace the project's own. */
     if (!create(init, init->root, ".gitlab-ci.yml", &text) && !pipeline.includes_job)
-        (void)fputs(pipeline.tree != NULL && tree_find(pipeline.tree, "include") != NULL
+        (void)fputs(find_merged(pipeline.tree, "include") != NULL
                         ? "Its list `include` needs this entry: " GITLAB_ENTRY "\n"
                         : "It needs this line: " GITLAB_INCLUDE,
                     stdout);

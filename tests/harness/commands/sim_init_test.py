@@ -87,6 +87,12 @@ class Init(unittest.TestCase):
                                 ("include: [{project: a/b, file: c.yml}]\n", ".post"),
                                 ("spec: {inputs: {a: }}\n---\nstages: [build]\n", ".post"),
                                 (".all: &all [build]\nstages: *all\n", "build"),
+                                (".a: &a {stages: [build]}\n<<: *a\n", "build"),
+                                (".a: &a {<<: {stages: [a]}}\n<<: [{}, *a, {stages: [b]}]\n", "a"),
+                                ("<<: {stages: [a]}\nstages: [b]\n", "b"),
+                                ("stages: [a]\n<<: {stages: [b]}\n", "b"),
+                                ("<<: {include: other.yml}\n", ".post"),
+                                ("job: {<<: {stages: [a]}}\n", "test"),
                                 ("stages: [[build], [ship]]\n", ".post"),
                                 ("include: [{local: /.gitlab/dunlin.yml}]\n", "test"),
                                 ("job: {script: [make]}\n", "test")]:
@@ -98,6 +104,8 @@ class Init(unittest.TestCase):
     def test_the_advice_for_gitlab_keeps_the_projects_own_includes(self):
         for pipeline, advice in [("job: {script: [make]}", ["It needs this line"]),
                                  ("include: a.yml", ["Its list `include` needs this entry"]),
+                                 ("<<: {include: a.yml}", ["Its list `include` needs this entry"]),
+                                 ("include: {<<: {local: .gitlab/dunlin.yml}}", []),
                                  ("include: [a.yml, .gitlab/dunlin.yml]", [])]:
             (self.root / ".gitlab-ci.yml").write_text(pipeline)
             said = self.sim("init", *WORKFLOWS).splitlines()
