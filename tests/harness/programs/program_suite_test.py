@@ -331,9 +331,9 @@ class Coverage(SuiteTest):
         self.assertIn("all tests must pass", self.search(program + "echo 'FAIL: a (b)'; false", 6))
 
     def test_a_suspicion_that_does_not_repeat_prevents_a_pass(self) -> None:
-        # The bug shows in the runs of the pattern. The third run is the first with a fault. With
-        # several keys it is a batch, whose suspicion alone may be due to its other faults.
-        for others, runs, code in (("", "3", 6), ("a b", "3|7", 6), ("a b", "3", 0)):
+        # The bug shows in the runs of the pattern. Runs 3 and 4 are the first twins. With several
+        # keys they are a batch, whose suspicion may be due to its other faults.
+        for others, runs, code in (("", "3|4", 6), ("a b", "3|4|7|8", 6), ("a b", "3|4", 0)):
             (self.directory / "runs").write_text("")
             text = self.search(f"""echo >>runs; for key in {others}; do db SET $key 1 || true; done
                 db INCR n || case $(wc -l <runs) in {runs}) db INCR n; esac""", code,
