@@ -9,6 +9,9 @@ struct batch {
     struct suite_run run, control;
     uint32_t hits;
     bool is_blurred; /* Whether something has failed that no single fault accounts for. */
+    /* Whether a test after the present member fails only with lost replies, and no key shows why.
+     * Tests that share a fixture can fail by any earlier fault. */
+    bool has_loose_failure;
 };
 
 static bool uses_key(const struct key_accesses *run, uint64_t key) {
@@ -106,10 +109,16 @@ static bool may_fail_later_test(const struct batch *batch, const struct twins *t
     return false;
 }
 
-static void judge_member(const struct batch *batch, struct finding *finding, uint32_t next_test) {
+static void judge_member(struct batch *batch, struct finding *finding, uint32_t next_test) {
     struct twins twins = {batch->suite, &batch->run, &batch->control, .is_batch = true};
+    bool may_be_cause = false;
     if (suite_test_of(batch->suite, finding->experiment.access) != NULL) {
         judge_in_test(batch, &twins, finding, next_test);
+        may_be_cause =
+            batch->has_loose_failure || (suite_links_by_output(batch->suite) &&
+                                         may_fail_later_test(batch, &twins, &finding->experiment));
+        batch->has_loose_failure |=
+            finding->verdict == FINDING_MISTAKEN || finding->experiment.needs_whole_suite;
     } else {
         twins.fails = !batch->is_blurred && suite_run_is_worse(&batch->run, batch->suite, NULL);
         twins.control_fails = (twins.fails || batch->hits == 1) &&
@@ -118,12 +127,11 @@ static void judge_member(const struct batch *batch, struct finding *finding, uin
     }
     bool may_be_misplaced = suite_run_may_misplace(&batch->run, finding->experiment.access) ||
                             suite_run_may_misplace(&batch->control, finding->experiment.access);
-    finding->experiment.needs_whole_suite |= batch->is_blurred || may_be_misplaced;
+    finding->experiment.needs_whole_suite |=
+        batch->is_blurred || may_be_misplaced || (may_be_cause && finding->verdict < FINDING_TWICE);
     if (finding->verdict >= FINDING_TWICE || may_be_misplaced)
         finding->retry = RETRY_ALONE;
-    else if (batch->is_blurred ||
-             (finding->retry == RETRY_NONE && suite_links_by_output(batch->suite) &&
-              may_fail_later_test(batch, &twins, &finding->experiment)))
+    else if (batch->is_blurred || (may_be_cause && finding->retry == RETRY_NONE))
         finding->retry = RETRY_WITH_FEWER;
 }
 
