@@ -122,7 +122,7 @@ struct pipeline {
     bool may_hide_stages; /* Whether `stages` may be set where it cannot be seen from here. */
 };
 
-/* Returns the value of a key, or null. GitLab reads YAML with Ruby, where the last entry of a mapping
+/* Returns the value of a key, or null. GitLab reads YAML with Ruby, where a mapping's last entry
  * wins, also if that is a merge key. In a list of mappings to merge, the first one wins. */
 static const struct tree *find_merged(const struct tree *tree, const char *key) {
     const struct tree *found = NULL;

@@ -40,8 +40,8 @@ static bool is_directive(const char *rest) {
            (word > rest || ends_word(word[strlen("skip")]));
 }
 
-/* An unknown directive is part of the name, except for node-tap's time, which differs by run. A test
- * of Node.js that fails as expected is "ok", and says as little as one that is skipped. */
+/* An unknown directive is part of the name, except for node-tap's time, which differs by run. A
+ * test of Node.js that fails as expected is "ok", and says as little as one that is skipped. */
 static void take_description(const char *text, struct tap_point *point) {
     struct buffer name = {0};
     bool may_delimit = true, has_delimiter = false;

@@ -96,17 +96,12 @@ static bool all_escape(const struct batch *batch) {
     return fresh == batch->hits;
 }
 
-/* With late output, the command may belong to a later test, whose failure another fault seems to
- * explain. */
-static bool may_fail_later_test(const struct batch *batch, const struct twins *twins,
-                                const struct experiment *experiment) {
+/* With late output, the command may belong to a later test, which another fault fails anyway. */
+static bool may_be_masked(const struct batch *batch, const struct experiment *experiment) {
     const struct suite *suite = batch->suite;
-    for (uint32_t i = experiment->last->test + 1; i < suite->tests.count; i++) {
-        if (find_failure(suite, &batch->run, i, i + 1) != NULL &&
-            (!twins->control_fails || find_failure(suite, &batch->control, i, i + 1) == NULL))
-            return true;
-    }
-    return false;
+    return suite_links_by_output(suite) &&
+           find_failure(suite, &batch->control, experiment->last->test + 1, suite->tests.count) !=
+               NULL;
 }
 
 static void judge_member(struct batch *batch, struct finding *finding, uint32_t next_test) {
@@ -114,9 +109,8 @@ static void judge_member(struct batch *batch, struct finding *finding, uint32_t 
     bool may_be_cause = false;
     if (suite_test_of(batch->suite, finding->experiment.access) != NULL) {
         judge_in_test(batch, &twins, finding, next_test);
-        may_be_cause =
-            batch->has_loose_failure || (suite_links_by_output(batch->suite) &&
-                                         may_fail_later_test(batch, &twins, &finding->experiment));
+        may_be_cause = batch->has_loose_failure ||
+                       (!twins.control_fails && may_be_masked(batch, &finding->experiment));
         batch->has_loose_failure |=
             finding->verdict == FINDING_MISTAKEN || finding->experiment.needs_whole_suite;
     } else {

@@ -120,7 +120,8 @@ static void add_member(struct suite_search *search, struct search_job *job,
 }
 
 static int compare_places(const void *left, const void *right) {
-    const struct attempt *const *a = left, *const *b = right;
+    const struct attempt *const *a = (const struct attempt *const *)left;
+    const struct attempt *const *b = (const struct attempt *const *)right;
     return (int)((*a)->experiment->access - (*b)->experiment->access);
 }
 

@@ -83,14 +83,17 @@ def pytest_runtest_protocol(item):
 
 
 class Runners(ProgramTest):
-    def follows(self, file, source, *command, whole_runs=4):
+    def follows(self, file, source, *command, whole_runs=4, has_hook=True):
+        """Without a hook, the command of the failing test may be that of a later one. Its fault
+        then needs two runs without the others."""
         (self.directory / "step").write_text(STEP)
         (self.directory / file).write_text(source)
         text = self.sim("test", "--keep-files", "--budget", "500", "--", *command, code=1).stdout
         self.assertIn("1 new finding, 0 known; judged 12 of 13 tests and 12 of 13 command", text)
         self.assertRegex(text, "--test .*22.* --start-time")
         begun = (self.directory / "begun").read_text().split()
-        self.assertEqual((begun.count("11"), begun.count("22")), (whole_runs, 6))
+        more = 0 if has_hook else 2
+        self.assertEqual((begun.count("11"), begun.count("22")), (whole_runs + more, 6 + more))
 
     def test_pytest(self):
         self.follows("test_shop.py", PYTHON, sys.executable, "-m", "pytest", "-q")
@@ -125,7 +128,7 @@ def test_b(replies): assert os.system("redis-cli SET b 1 || redis-cli SET b 1") 
 
     def test_unittest_without_its_hook(self):
         self.follows("test_shop.py", PYTHON, sys.executable, "-BE", "-m", "unittest", "-v",
-                     whole_runs=6)
+                     whole_runs=6, has_hook=False)
 
     def test_rspec(self):
         self.follows("shop.rb", RUBY, "rspec", "shop.rb")
@@ -166,7 +169,7 @@ def test_b(replies): assert os.system("redis-cli SET b 1 || redis-cli SET b 1") 
         self.environment |= {"GO111MODULE": "off", "GOCACHE": str(ROOT / "build/go-cache")}
         # With an empty cache, compiling can outlast the patience of virtual time.
         subprocess.run(["go", "build", "testing/...", "os/exec"], env=self.environment, check=True)
-        self.follows("shop_test.go", GO, "go", "test", "-vet=off")
+        self.follows("shop_test.go", GO, "go", "test", "-vet=off", has_hook=False)
 
     def test_each_hook_leaves_out_the_tests_of_earlier_parts_and_stops_when_told(self) -> None:
         hooks = self.directory / "hooks"

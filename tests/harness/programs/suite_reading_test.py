@@ -77,7 +77,7 @@ class B(unittest.TestCase):
 
 
 class Links(SuiteTest):
-    """The link between a command and a test gives a name, and takes no command out of the search."""
+    """The link from a command to a test gives a name, and takes no command out of the search."""
 
     def test_a_command_is_tried_whatever_the_result_of_its_test(self) -> None:
         for end in ("echo 'ok 2 b # SKIP'", "echo 'not ok 2 b # TODO'", "echo not ok 2 b; exit 1"):
