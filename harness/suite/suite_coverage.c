@@ -10,6 +10,12 @@ const struct test_section *suite_test_of(const struct suite *suite,
     return section->test.name[0] != 0 && !suite->tests.is_unlinked ? section : NULL;
 }
 
+bool suite_links_by_output(const struct suite *suite) {
+    const struct test_timeline *tests = &suite->tests;
+    return !tests->is_reported && !tests->is_unlinked &&
+           (tests->count > 1 || tests->items[0].test.name[0] != 0);
+}
+
 /* A runner may hold its output back. The commands of several tests then seem to be those of the
  * first, and the others seem to send none. */
 bool suite_may_hide_failure(const struct suite *suite, const struct key_access *access) {
@@ -112,9 +118,13 @@ static void advise(struct suite *suite, const struct suite_coverage *coverage) {
     if (coverage->failing_tests > 0)
         suite_note(suite, "  %u of %u tests fail without faults. Fix them, or leave them out.",
                    coverage->failing_tests, coverage->tests);
-    if (suite->counts[SUITE_UNPLACED] > 0)
+    if (suite->counts[SUITE_UNPLACED] > 0 &&
+        (!suite->tests.is_reported || suite->tests.is_unlinked))
         suite_note(suite, "  The runner does not say which test sends each command, so all tests "
                           "must pass.");
+    if (suite->counts[SUITE_IN_SKIPPED_TEST] > 0)
+        suite_note(suite, "  Some writes seem to come from skipped tests. Let those tests run, or "
+                          "leave them out.");
     if (suite->counts[SUITE_RESENT_IN_VAIN] > 0)
         suite_note(suite, "  Some tests fail after any reconnection. --verbose names them.");
     if (suite->counts[SUITE_OUT_OF_TIME] > 0)
@@ -129,6 +139,17 @@ static void advise(struct suite *suite, const struct suite_coverage *coverage) {
                           "share files or ports, add --jobs 1.");
 }
 
+/* Another fault may have confirmed the same finding. */
+static bool has_unrepeated_finding(const struct suite *suite) {
+    uint64_t identity;
+    for (size_t at = 0;
+         id_map_next(&suite->progress.sets[SET_UNREPEATED], &at, &identity) != NULL;) {
+        if (suite_find_report(suite, identity) == NULL)
+            return true;
+    }
+    return false;
+}
+
 bool suite_check_coverage(struct suite *suite, const struct suite_coverage *coverage) {
     uint64_t share = suite->options.min_judged;
     if (coverage->shapes == 0)
@@ -136,6 +157,9 @@ bool suite_check_coverage(struct suite *suite, const struct suite_coverage *cove
     if (suite->counts[FINDING_OTHER_DATABASE] + suite->counts[SUITE_OTHER_DATABASE] > 0 &&
         coverage->judged_shapes == 0)
         suite_note(suite, "No write can be judged while resends land in another database.");
+    else if (has_unrepeated_finding(suite))
+        suite_note(suite, "A suspicion that did not repeat prevents a pass. The program may have "
+                          "the bug only at times, or a test may be flaky.");
     else if (coverage->judged_shapes == 0 || suite->is_opaque)
         suite_note(suite, "No fault was judged inside a test that is known to pass.");
     else if (suite->unconfirmed > 0)

@@ -120,7 +120,8 @@ static void add_member(struct suite_search *search, struct search_job *job,
 }
 
 static int compare_places(const void *left, const void *right) {
-    const struct attempt *const *a = left, *const *b = right;
+    const struct attempt *const *a = (const struct attempt *const *)left;
+    const struct attempt *const *b = (const struct attempt *const *)right;
     return (int)((*a)->experiment->access - (*b)->experiment->access);
 }
 
@@ -247,15 +248,44 @@ static void postpone(struct suite_search *search, struct attempt *attempt, struc
     }
 }
 
-/* A fault that fails no further test may have hit one that fails anyway. */
+/* A fault without a finding counts only if a test that passes has met it. One that fails no further
+ * test may have hit a test that fails anyway. */
+static enum suite_verdict discount(const struct suite *suite, const struct finding *finding) {
+    const struct experiment *experiment = &finding->experiment;
+    bool shows_test = finding->verdict >= SUITE_ESCAPED && finding->verdict <= SUITE_NOTICED_TIME;
+    if (experiment->cannot_pass)
+        return suite_test_of(suite, experiment->access)->result == TEST_SKIPPED
+                   ? SUITE_IN_SKIPPED_TEST
+                   : SUITE_UNPLACED;
+    return !shows_test && suite_may_hide_failure(suite, experiment->access) ? SUITE_UNPLACED
+                                                                            : finding->verdict;
+}
+
+static void keep_unrepeated(struct suite *suite, struct finding suspected) {
+    struct buffer line = {0};
+    suspected.verdict = suspected.unrepeated;
+    if (suite_has(suite, SET_UNREPEATED, finding_identity(&suspected)))
+        return;
+    suite_add(suite, SET_UNREPEATED, finding_identity(&suspected));
+    finding_append_line(&suspected, suite, &line);
+    suite_note(suite, "Suspected, but it did not repeat:\n  %.*s", (int)line.size - 1,
+               (const char *)line.data);
+    buffer_deinit(&line);
+}
+
 static void conclude(struct suite_search *search, struct attempt *attempt,
                      struct finding *finding) {
     struct suite *suite = search->suite;
-    bool shows_test = finding->verdict >= SUITE_ESCAPED && finding->verdict <= SUITE_NOTICED_TIME;
-    if (finding->verdict < SUITE_UNPLACED && !shows_test &&
-        suite_may_hide_failure(suite, finding->experiment.access))
-        finding->verdict = SUITE_UNPLACED;
+    if (finding->verdict < SUITE_UNPLACED)
+        finding->verdict = discount(suite, finding);
+    if (finding->verdict == SUITE_UNJUDGED && attempt->suspicion != 0) {
+        finding->verdict = SUITE_UNREPEATED;
+        finding->unrepeated = attempt->experiment->suspected;
+        finding->culprit = attempt->suspect;
+    }
     finish(search, attempt, finding->verdict);
+    if (finding->verdict == SUITE_UNREPEATED)
+        keep_unrepeated(suite, *finding);
     if (finding->verdict == SUITE_UNJUDGED && suite->counts[SUITE_UNJUDGED] == 1)
         suite_note(suite, "A fault could not be judged: %s.", finding->story);
     if (suite->options.is_verbose) {

@@ -10,10 +10,12 @@ LOG = os.open(os.environ.get("DUNLIN_TEST_LOG", os.devnull), os.O_WRONLY | os.O_
 STOP = os.environ.get("DUNLIN_TEST_STOP")
 write = os.write  # Tests may replace the function with a mock.
 reports_of: Dict[str, List[Any]] = {}
+is_controller = False  # That of pytest-xdist runs no test, and repeats what its workers report.
 
 
 def tell(line: str) -> None:
-    write(LOG, line.replace("\n", " ").encode(errors="replace") + b"\n")
+    if not is_controller:
+        write(LOG, line.replace("\n", " ").encode(errors="replace") + b"\n")
 
 
 def read_skipped() -> Set[str]:
@@ -60,7 +62,8 @@ def follow_unittest(unittest: Any) -> None:
             trace = (errors + failures)[0][1].splitlines()
             tell("fail " + next((line for line in trace[1:] if line[:1].strip()), ""))
         else:
-            tell("fail" if surprises else "skip" if skips or expected else "pass")
+            is_skipped = any(skipped is test for skipped, _ in skips)  # Others are subtests.
+            tell("fail" if surprises else "skip" if is_skipped or expected else "pass")
         return result
 
     def add_error_and_tell(result: Any, test: Any, error: Any) -> None:
@@ -71,6 +74,15 @@ def follow_unittest(unittest: Any) -> None:
         add_error(result, test, error)
 
     unittest.TestCase.run, unittest.TestResult.addError = run_and_tell, add_error_and_tell
+
+
+def pytest_sessionstart(session: Any) -> None:
+    """Several workers run side by side, even if their tests happen not to overlap."""
+    global is_controller
+    is_controller = session.config.pluginmanager.hasplugin("dsession")
+    if hasattr(session.config, "workerinput"):
+        tell("open")
+        session.config.add_cleanup(lambda: tell("close"))
 
 
 def pytest_collection_modifyitems(items: List[Any]) -> None:
@@ -92,13 +104,14 @@ def pytest_runtest_logreport(report: Any) -> None:
 
 
 def pytest_runtest_logfinish(nodeid: str) -> None:
-    """A plugin that tries a failed test again gives its report another outcome, or drops it."""
+    """A plugin that tries a failed test again gives its report another outcome, or drops it. Only
+    the report of a subtest has a context."""
     reports = reports_of.pop(nodeid, [])
     crashes = [getattr(report.longrepr, "reprcrash", None) for report in reports
                if report.failed or report.outcome == "rerun"]
     if crashes:
         tell(f"fail {getattr(crashes[0], 'message', '')}")
-    elif any(report.skipped for report in reports):
+    elif any(report.skipped and not hasattr(report, "context") for report in reports):
         tell("skip")
     else:
         tell("pass" if any(report.when == "call" for report in reports) else "fail")

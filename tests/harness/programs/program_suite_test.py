@@ -321,14 +321,25 @@ class Coverage(SuiteTest):
         program = """db SET a 1; echo ok 1 - a; db SET b 1; echo not ok 2 - b
             db SET c 1; echo not ok 3 - c; db SET d 1; echo 'ok 4 - d # SKIP'; exit 1"""
         self.assertRegex(self.search(program, 6),
-                         r"(?s)2 of 3 tests fail.*judged 1 of 3 tests and 1 of 3 command shapes\n$")
-        self.search(program, 0, "--min-judged", "33")
-        self.search(program, 6, "--min-judged", "34")
+                         r"(?s)2 of 3 tests fail.*judged 1 of 3 tests and 1 of 4 command shapes\n$")
+        self.search(program, 0, "--min-judged", "25")
+        self.search(program, 6, "--min-judged", "26")
 
     def test_a_fault_in_an_unknown_test_counts_only_if_all_pass(self) -> None:
         program = "db SET a 1 || true; echo Ran 9 tests; "
         self.assertIn("judged 9 of 9 tests", self.search(program, 0))
         self.assertIn("all tests must pass", self.search(program + "echo 'FAIL: a (b)'; false", 6))
+
+    def test_a_suspicion_that_does_not_repeat_prevents_a_pass(self) -> None:
+        # The bug shows in the runs of the pattern. Runs 3 and 4 are the first twins. With several
+        # keys they are a batch, whose suspicion may be due to its other faults.
+        for others, runs, code in (("", "3|4", 6), ("a b", "3|4|7|8", 6), ("a b", "3|4", 0)):
+            (self.directory / "runs").write_text("")
+            text = self.search(f"""echo >>runs; for key in {others}; do db SET $key 1 || true; done
+                db INCR n || case $(wc -l <runs) in {runs}) db INCR n; esac""", code,
+                               "--keep-files", "--min-judged", "0")
+            self.assertEqual(bool(re.search("did not repeat:\n  twins.*INCR on n", text)),
+                             code == 6, text)
 
     def test_a_rerun_passes_only_if_its_test_runs_and_passes(self) -> None:
         file = self.directory / "tests"
@@ -387,7 +398,7 @@ for name in (f"{a}{b}" for a in "ghijk" for b in "lmnopqrstu"):
                "else db('PING')"
         text = self.finds(self.runner(test), "INCR on n: an update takes effect twice",
                           "--keep-files")
-        self.assertRegex(text, "test +go")
+        self.assertRegex(text, "test +gm sends the command\n +go fails")
         self.assertEqual(self.runs(), [50, 50, 5, 5, 5, 5])
 
     def test_a_test_that_needs_the_others_is_not_run_alone(self) -> None:

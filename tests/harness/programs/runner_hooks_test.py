@@ -7,6 +7,7 @@ Needs `scripts/install deep`. scripts/checks/check-runners runs this with the ne
 """
 import os
 import re
+import shlex
 import shutil
 import subprocess
 import sys
@@ -82,24 +83,52 @@ def pytest_runtest_protocol(item):
 
 
 class Runners(ProgramTest):
-    def follows(self, file, source, *command, whole_runs=4):
+    def follows(self, file, source, *command, whole_runs=4, has_hook=True):
+        """Without a hook, the command of the failing test may be that of a later one. Its fault
+        then needs two runs without the others."""
         (self.directory / "step").write_text(STEP)
         (self.directory / file).write_text(source)
         text = self.sim("test", "--keep-files", "--budget", "500", "--", *command, code=1).stdout
         self.assertIn("1 new finding, 0 known; judged 12 of 13 tests and 12 of 13 command", text)
         self.assertRegex(text, "--test .*22.* --start-time")
         begun = (self.directory / "begun").read_text().split()
-        self.assertEqual((begun.count("11"), begun.count("22")), (whole_runs, 6))
+        more = 0 if has_hook else 2
+        self.assertEqual((begun.count("11"), begun.count("22")), (whole_runs + more, 6 + more))
 
     def test_pytest(self):
         self.follows("test_shop.py", PYTHON, sys.executable, "-m", "pytest", "-q")
+
+    def test_pytest_counts_each_test_of_its_workers_once(self):
+        (self.directory / "test_a.py").write_text("import os\n" + "".join(
+            f"def test_{key}(): os.system('redis-cli SET {key} 1')\n" for key in "abc"))
+        for workers in (1, 2):
+            text = self.sim("test", "--budget", "500", "--", sys.executable, "-m", "pytest",
+                            f"-n{workers}", code=0).stdout
+            self.assertIn("judged 3 of 3 tests", text)
+            self.assertEqual("tests run in parallel" in text, workers == 2, text)
+
+    def test_pytest_names_the_test_that_sends_and_the_one_that_a_shared_fixture_fails(self):
+        source = """import os, pytest
+@pytest.fixture(scope="module")
+def replies():
+    yield (all := [])
+    assert all == ["1\\n"]
+def test_a(replies): replies.append(os.popen("redis-cli {0} || redis-cli {0}").read())
+def test_b(replies): assert os.system("redis-cli SET b 1 || redis-cli SET b 1") == 0
+"""
+        (self.directory / "test_m.py").write_text(source.format("SADD s x"))
+        text = self.sim("test", "--budget", "500", "--", sys.executable, "-m", "pytest",
+                        code=1).stdout
+        self.assertRegex(text, r"test +test_m.py::test_a sends the command\n +\S+test_b fails")
+        (self.directory / "test_m.py").write_text(source.format("HSET h x 1"))
+        self.sim(*shlex.split(re.findall("rerun +(.*)", text)[0])[1:], code=1)
 
     def test_unittest(self):
         self.follows("test_shop.py", PYTHON, sys.executable, "-m", "unittest")
 
     def test_unittest_without_its_hook(self):
         self.follows("test_shop.py", PYTHON, sys.executable, "-BE", "-m", "unittest", "-v",
-                     whole_runs=6)
+                     whole_runs=6, has_hook=False)
 
     def test_rspec(self):
         self.follows("shop.rb", RUBY, "rspec", "shop.rb")
@@ -140,7 +169,7 @@ class Runners(ProgramTest):
         self.environment |= {"GO111MODULE": "off", "GOCACHE": str(ROOT / "build/go-cache")}
         # With an empty cache, compiling can outlast the patience of virtual time.
         subprocess.run(["go", "build", "testing/...", "os/exec"], env=self.environment, check=True)
-        self.follows("shop_test.go", GO, "go", "test", "-vet=off")
+        self.follows("shop_test.go", GO, "go", "test", "-vet=off", has_hook=False)
 
     def test_each_hook_leaves_out_the_tests_of_earlier_parts_and_stops_when_told(self) -> None:
         hooks = self.directory / "hooks"
