@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <yaml.h>
 
-enum { PART_MAX = 63 };
+enum { PART_MAX = 63, DEPTH_MAX = 256, ALIASED_NODES_MAX = 1000000 };
 
 static char *copy_text(const char *text) {
     char *copy = text == NULL ? NULL : strdup(text);
@@ -88,6 +88,26 @@ struct tree *tree_of_document(yaml_document_t *document) {
     return root != NULL && root->type == YAML_MAPPING_NODE ? read_node(document, 1, NULL) : NULL;
 }
 
+/* An alias may name a node that contains it, or double the tree in each line, and a key may be a
+ * list. `room` is how many nodes the tree may still get. */
+static bool fits_in_tree(yaml_document_t *document, int id, uint32_t depth, size_t *room) {
+    const yaml_node_t *node = yaml_document_get_node(document, id);
+    if (depth == DEPTH_MAX || (*room)-- == 0)
+        return false;
+    bool fits = true;
+    if (node->type == YAML_SEQUENCE_NODE) {
+        for (const yaml_node_item_t *item = node->data.sequence.items.start;
+             fits && item < node->data.sequence.items.top; item++)
+            fits = fits_in_tree(document, *item, depth + 1, room);
+    } else if (node->type == YAML_MAPPING_NODE) {
+        for (const yaml_node_pair_t *pair = node->data.mapping.pairs.start;
+             fits && pair < node->data.mapping.pairs.top; pair++)
+            fits = yaml_document_get_node(document, pair->key)->type == YAML_SCALAR_NODE &&
+                   fits_in_tree(document, pair->value, depth + 1, room);
+    }
+    return fits;
+}
+
 struct tree *tree_read(struct bytes text) {
     yaml_parser_t parser;
     yaml_document_t document;
@@ -96,7 +116,10 @@ struct tree *tree_read(struct bytes text) {
     yaml_parser_set_input_string(&parser, text.data, text.size);
     struct tree *tree = NULL;
     if (yaml_parser_load(&parser, &document) != 0) {
-        tree = tree_of_document(&document);
+        size_t nodes = (size_t)(document.nodes.top - document.nodes.start);
+        size_t room = nodes + ALIASED_NODES_MAX;
+        if (nodes > 0 && fits_in_tree(&document, 1, 0, &room))
+            tree = tree_of_document(&document);
         yaml_document_delete(&document);
     }
     yaml_parser_delete(&parser);

@@ -92,6 +92,10 @@ class Init(unittest.TestCase):
                                 ("<<: {stages: [a]}\nstages: [b]\n", "b"),
                                 ("stages: [a]\n<<: {stages: [b]}\n", "b"),
                                 ("<<: {include: other.yml}\n", ".post"),
+                                ("a: &a {<<: *a}\n", ".post"), ("? [a]\n: b\n", ".post"),
+                                ("a0: &a0 [x]\n" + "".join(
+                                    f"a{i + 1}: &a{i + 1} [*a{i}, *a{i}]\n" for i in range(60)),
+                                 ".post"),
                                 ("job: {<<: {stages: [a]}}\n", "test"),
                                 ("stages: [[build], [ship]]\n", ".post"),
                                 ("include: [{local: /.gitlab/dunlin.yml}]\n", "test"),
