@@ -1,5 +1,7 @@
 #include "engine/node/client/session/shedding.h"
 
+enum { FLOOD_REFUSALS_MIN = 16 }; /* in half of a timeout */
+
 static struct instant after_halves(struct instant now, struct duration timeout, uint64_t halves) {
     return instant_after(now, (struct duration){halves * (timeout.nanoseconds / 2)});
 }
@@ -7,8 +9,10 @@ static struct instant after_halves(struct instant now, struct duration timeout, 
 static void pass_time(struct shedding *shedding, struct duration timeout, struct instant now) {
     if (instant_before(now, shedding->period_ends))
         return;
+    shedding->refuses_most =
+        shedding->refused >= FLOOD_REFUSALS_MIN && shedding->refused > shedding->served;
     shedding->served_before = shedding->served;
-    shedding->served = 0;
+    shedding->served = shedding->refused = 0;
     shedding->period_ends = after_halves(now, timeout, 1);
 }
 
@@ -32,6 +36,7 @@ void shedding_note_refusal(struct shedding *shedding, struct duration timeout, s
         *shedding = (struct shedding){.waiting = shedding->waiting,
                                       .served_before = UINT32_MAX,
                                       .period_ends = after_halves(now, timeout, 1)};
+    shedding->refused++;
     shedding->overloaded_until = after_halves(now, timeout, 2);
 }
 
@@ -45,8 +50,9 @@ struct instant shedding_note_gone(struct shedding *shedding, struct duration tim
 struct duration shedding_patience(const struct shedding *shedding, struct duration timeout,
                                   struct instant now) {
     bool is_overloaded = instant_before(now, shedding->overloaded_until);
-    if (is_overloaded && instant_before(now, shedding->impatient_until))
+    bool is_impatient = is_overloaded && instant_before(now, shedding->impatient_until);
+    if (is_impatient && shedding->refuses_most)
         return (struct duration){timeout.nanoseconds / 32};
-    bool is_short = is_overloaded && instant_before(now, shedding->short_until);
+    bool is_short = is_impatient || (is_overloaded && instant_before(now, shedding->short_until));
     return (struct duration){timeout.nanoseconds / 8 * (is_short ? 1 : 6)};
 }

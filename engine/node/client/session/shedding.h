@@ -5,8 +5,8 @@
  * late, so commands wait for
  *
  *     an eighth of it     while more wait than could be served in the long time (at first: twice
- *                         as many)
- *     a thirty-second     if a client has lately given up while it waited
+ *                         as many), or a client has lately given up while it waited
+ *     a thirty-second     if a client has given up, and most commands of a flood are refused
  *
  * So clients that await each answer get the long time back, if that serves them all.
  *
@@ -20,6 +20,8 @@
 struct shedding {
     uint32_t waiting;
     uint32_t served, served_before; /* in this half of a timeout, and in the one before */
+    uint32_t refused;               /* in this half */
+    bool refuses_most;              /* in the half before */
     struct instant period_ends, overloaded_until, short_until, impatient_until;
 };
 

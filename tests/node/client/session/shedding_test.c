@@ -62,12 +62,24 @@ static void a_client_that_leaves_shortens_the_line_while_refusals_go_on(void **s
     (void)state;
     struct shedding shedding = {0};
     (void)shedding_note_gone(&shedding, TIMEOUT, at(1000));
-    assert_int_equal(patience(&shedding, 1000), SHORT / 4);
+    assert_int_equal(patience(&shedding, 1000), SHORT);
     serve(&shedding, 50, 1000, 20000, true);
-    assert_int_equal(patience(&shedding, 20000), SHORT / 4);
+    assert_int_equal(patience(&shedding, 20000), SHORT);
     assert_int_equal(patience(&shedding, 22000), LONG);
     shedding_note_refusal(&shedding, TIMEOUT, at(23000));
     assert_int_equal(patience(&shedding, 23000), LONG);
+}
+
+static void a_flood_of_clients_that_leave_has_the_shortest_line(void **state) {
+    (void)state;
+    struct shedding shedding = {0};
+    (void)shedding_note_gone(&shedding, TIMEOUT, at(1000));
+    for (uint32_t i = 0; i < 200; i++)
+        shedding_note_refusal(&shedding, TIMEOUT, at(1000));
+    serve(&shedding, 50, 1000, 2100, true);
+    assert_int_equal(patience(&shedding, 2100), SHORT / 4);
+    serve(&shedding, 50, 2100, 3100, true);
+    assert_int_equal(patience(&shedding, 3100), SHORT);
 }
 
 int main(void) {
@@ -76,6 +88,7 @@ int main(void) {
         cmocka_unit_test(a_flood_shortens_the_line_and_a_slight_overload_does_not),
         cmocka_unit_test(clients_that_a_long_line_would_serve_get_it_back),
         cmocka_unit_test(a_client_that_leaves_shortens_the_line_while_refusals_go_on),
+        cmocka_unit_test(a_flood_of_clients_that_leave_has_the_shortest_line),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
