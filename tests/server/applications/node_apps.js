@@ -52,7 +52,10 @@ async function serveSessions(store) {
 
 async function connectRedis() {
   const client = await require('redis').createClient({ url }).on('error', stop).connect();
-  const store = new (require('connect-redis').RedisStore)({ client });
+  // This library can only be imported, and import() does not search NODE_PATH.
+  const { RedisStore } =
+    await import(`${process.env.NODE_PATH}/connect-redis/dist/connect-redis.js`);
+  const store = new RedisStore({ client });
   const visit = await serveSessions(store);
   if (round > 1) {
     assert.equal(await store.length(), 1);
