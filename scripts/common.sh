@@ -4,6 +4,13 @@
 # shellcheck disable=SC2034 # for the scripts that source this file
 PREVIOUS_RELEASE=bf4516ea
 EXIT_CUT_SHORT=5
+# Older commits expect an initializer to clear its whole union, as GCC did before version 15.
+# shellcheck disable=SC2034 # for the scripts that source this file
+CFLAGS_OF_OLDER_COMMITS=-fzero-init-padding-bits=unions
+
+# scripts/install puts the programs there that the system lacks.
+TOOLS=$(cd "${BASH_SOURCE[0]%/*}/.." && pwd)/build/tools
+[[ $PATH = "$TOOLS/bin:"* ]] || PATH=$TOOLS/bin:$PATH
 
 step() { # title
     printf '\n== %s (%d:%02d)\n' "$1" $((SECONDS / 60)) $((SECONDS % 60))
@@ -73,12 +80,30 @@ debian_mirror() {
         'Identifier: Packages' | sed -n 1p)}"
 }
 
-# Installs Chromium, and playwright-core into build/page, where Node.js then finds it.
+need_micromamba() { # for what
+    command -v micromamba >/dev/null && return
+    echo "$1 comes from conda-forge: install micromamba first" >&2
+    exit 1
+}
+
+# A bare Debian with this machine's micromamba, which reaches the network as this machine does.
+make_bare_debian() { # suite folder
+    debootstrap --variant=minbase "$1" "$2" "$(debian_mirror)"
+    install "$(command -v micromamba)" "$2/usr/bin"
+    cp /etc/hosts "$2/etc/hosts"
+    [ ! -d /usr/local/share/ca-certificates ] ||
+        cp -rL /usr/local/share/ca-certificates "$2/usr/local/share"
+}
+
+from_conda() { # prefix package...
+    need_micromamba "${*:2}"
+    rm -rf "$1" # An interrupted attempt may have left a part.
+    micromamba create -y -q -p "$1" --override-channels -c conda-forge "${@:2}"
+}
+
+# Installs Chromium and playwright-core, and lets Node.js find the latter.
 use_browser() {
     scripts/install page
     mkdir -p build/page
-    # The newest versions need a later Node.js than that of Debian 12.
-    [ -d build/page/node_modules/playwright-core ] ||
-        npm install --loglevel error --no-fund --no-audit --prefix build/page playwright-core@1.56.1
-    export NODE_PATH=$PWD/build/page/node_modules
+    export NODE_PATH=$TOOLS/playwright-core/node_modules
 }

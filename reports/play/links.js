@@ -5,22 +5,16 @@
  *   release?: string, hash?: string}} Bookmark
  */
 
-/**
- * The type checker of Debian 12 does not know the compression streams.
- * @type {any}
- */
-const BROWSER = globalThis;
-
-/** @param {string} base64 Of gzip, in either alphabet @returns {ReadableStream<Uint8Array>} */
+/** @param {string} base64 Of gzip, in either alphabet */
 function unpacked(base64) {
   const letters = atob(base64.replaceAll("-", "+").replaceAll("_", "/"));
   const bytes = new Uint8Array(letters.length).map((_, i) => letters.charCodeAt(i));
-  return new Blob([bytes]).stream().pipeThrough(new BROWSER.DecompressionStream("gzip"));
+  return new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"));
 }
 
 /** @param {Required<Bookmark>} bookmark */
 async function fragmentOf({scenario, at, key, ...texts}) {
-  const stream = new Blob([scenario]).stream().pipeThrough(new BROWSER.CompressionStream("gzip"));
+  const stream = new Blob([scenario]).stream().pipeThrough(new CompressionStream("gzip"));
   const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
   const base64 = btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join(""));
   const packed = base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
@@ -34,7 +28,7 @@ async function fragmentOf({scenario, at, key, ...texts}) {
  */
 async function unpackedText(packed, limit) {
   if (packed.length > limit) return undefined;
-  const reader = unpacked(packed).pipeThrough(new BROWSER.TextDecoderStream()).getReader();
+  const reader = unpacked(packed).pipeThrough(new TextDecoderStream()).getReader();
   for (let text = ""; text.length <= limit;) {
     const {done, value} = await reader.read();
     if (done) return text;

@@ -13,6 +13,7 @@ import subprocess
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
+os.environ["PATH"] = f"{ROOT}/build/tools/bin:{os.environ['PATH']}"  # as in common.sh
 VERDICTS = (0, 1, 3, 4, 6)  # exit codes of a simulator that has done all its runs
 FAULT_FREE = ["run", str(ROOT / "scripts/mutation/fault_free.yaml"), "--seeds", "1..12"]
 # A case that is out of date has not failed: it may wait for a mark that only the bug brings about.
@@ -79,6 +80,8 @@ class Build:
                                     "CCACHE_DEPEND": "1", "GIT_CEILING_DIRECTORIES": str(directory)}
         if shutil.which("ccache"):
             environment.setdefault("CMAKE_C_COMPILER_LAUNCHER", "ccache")
+        if commit is not None:  # as CFLAGS_OF_OLDER_COMMITS in common.sh
+            environment["CFLAGS"] = "-fzero-init-padding-bits=unions"
         if not self.program.exists():
             run(["cmake", "--preset", "quick", "-DDUNLIN_TESTS=OFF"], self.root, environment)
             run(["ninja", f"-j{jobs}", "dunlin-sim"], self.folder, environment)

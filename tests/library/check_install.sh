@@ -39,7 +39,7 @@ if [ -z "$sanitizers" ]; then
     "$compiler" "$here/example.c" -static $flags_of_archive -o example_of_archive
     run_example ./example_of_archive
     if command -v c++ >/dev/null; then
-        c++ -std=c++17 -Wall -Werror "$here/example.cpp" $flags -o example_of_cpp
+        c++ -std=c++23 -Wall -Werror "$here/example.cpp" $flags -o example_of_cpp
         ./example_of_cpp "$place/of_cpp"
     else
         echo "SKIPPED: the library's example in C++ (no compiler is installed)"

@@ -35,7 +35,9 @@ def old_program(release: str, build: str) -> str | None:
     shutil.rmtree(folder, ignore_errors=True)
     os.makedirs(f"{folder}/source")
     subprocess.run(["tar", "-x", "-C", f"{folder}/source"], input=archive.stdout, check=True)
-    for words in (["-S", f"{folder}/source", "-B", folder, "-G", "Ninja",
+    # These releases expect an initializer to clear its whole union, as GCC did before version 15.
+    for words in (["-S", f"{folder}/source", "-B", folder, "-G", "Ninja", "-DCMAKE_C_COMPILER=gcc",
+                   "-DCMAKE_C_FLAGS=-fzero-init-padding-bits=unions",
                    "-DCMAKE_BUILD_TYPE=Release", "-DCMAKE_C_FLAGS_RELEASE=-O0",
                    "-DDUNLIN_TESTS=OFF", "-DDUNLIN_WERROR=OFF", "-DDUNLIN_WHOLE_PROGRAM=OFF"],
                   ["--build", folder, "--target", "dunlin", "-j", "2"]):
