@@ -1,4 +1,4 @@
-# One job of tests.yml: a script on a bare Debian 12, by the rules of .ci/run.
+# One job of tests.yml: a script on a bare Debian 12 with micromamba, by the rules of .ci/run.
 name: job
 
 on:
@@ -17,9 +17,9 @@ jobs:
   run:
     runs-on: ubuntu-latest
     container:
-      image: debian:12
+      image: mambaorg/micromamba:2-debian12
       # Tests mount small file systems and enter a bare system. In CI they may not skip that.
-      options: --init --privileged --shm-size 1g
+      options: --user root --init --privileged --shm-size 1g
     timeout-minutes: ${{ inputs.minutes }}
     steps:
       # The linters and the tests of upgrades need the history, and the checkout needs git for it.

@@ -14,7 +14,9 @@ concurrency: site
 jobs:
   build:
     runs-on: ubuntu-latest
-    container: debian:12
+    container:
+      image: mambaorg/micromamba:2-debian12
+      options: --user root
     timeout-minutes: 30
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends git ca-certificates

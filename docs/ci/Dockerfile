@@ -1,10 +1,12 @@
 # An image with dunlin-sim and the scenarios, made of what is committed:
 #
 #     git archive HEAD | docker build -t dunlin-sim -f docs/ci/Dockerfile -
-FROM debian:12 AS build
+FROM mambaorg/micromamba:2-debian12-slim AS build
+USER 0
 COPY . /dunlin
 WORKDIR /dunlin
-RUN scripts/install demo && cmake --preset release \
+ENV PATH=/dunlin/build/tools/bin:$PATH
+RUN scripts/install build && cmake --preset release -D DUNLIN_TESTS=OFF \
     && cmake --build --preset release --target dunlin-sim
 
 FROM debian:12-slim

@@ -18,16 +18,20 @@ on:
 jobs:
   scenarios:
     runs-on: ubuntu-latest
-    container: debian:12
+    container:
+      image: mambaorg/micromamba:2-debian12
+      options: --user root
     strategy:
       fail-fast: false
       matrix:
         shard: [1, 2, 3, 4]
     steps:
       - uses: actions/checkout@v7
-      - run: scripts/install demo
-      - run: cmake --preset release
-      - run: cmake --build --preset release --target dunlin-sim
+      - run: |
+          scripts/install build
+          PATH=$PWD/build/tools/bin:$PATH
+          cmake --preset release -D DUNLIN_TESTS=OFF
+          cmake --build --preset release --target dunlin-sim
       - run: |
           # shellcheck disable=SC2046 # the list has folders and patterns
           build/release/bin/dunlin-sim run $(cat scenarios/sweep.txt) --seeds "$SEEDS" \
@@ -50,16 +54,20 @@ jobs:
   search:
     if: github.event_name == 'schedule'
     runs-on: ubuntu-latest
-    container: debian:12
+    container:
+      image: mambaorg/micromamba:2-debian12
+      options: --user root
     strategy:
       fail-fast: false
       matrix:
         shard: [1, 2, 3, 4]
     steps:
       - uses: actions/checkout@v7
-      - run: scripts/install demo
-      - run: cmake --preset release
-      - run: cmake --build --preset release --target dunlin-sim
+      - run: |
+          scripts/install build
+          PATH=$PWD/build/tools/bin:$PATH
+          cmake --preset release -D DUNLIN_TESTS=OFF
+          cmake --build --preset release --target dunlin-sim
       - uses: actions/cache/restore@v6
         with:
           path: search/*/corpus

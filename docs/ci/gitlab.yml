@@ -4,7 +4,10 @@
 # Four machines share the work. Failures are listed in the merge request, and the artifacts have
 # index.html, summary.md and the page of each failure.
 scenarios:
-  image: debian:12
+  image:
+    name: mambaorg/micromamba:2-debian12
+    docker: {user: root}
+    kubernetes: {user: "0"}
   parallel: 4
   variables:
     SEEDS: 1..20
@@ -15,8 +18,9 @@ scenarios:
     # A merge request shows its branch's pipeline, so it needs no second one.
     - if: $CI_PIPELINE_SOURCE != "merge_request_event"
   script:
-    - scripts/install demo
-    - cmake --preset release
+    - scripts/install build
+    - PATH=$PWD/build/tools/bin:$PATH
+    - cmake --preset release -D DUNLIN_TESTS=OFF
     - cmake --build --preset release --target dunlin-sim
     - >-
       build/release/bin/dunlin-sim run $(cat scenarios/sweep.txt) --seeds "$SEEDS" --pretty
@@ -32,7 +36,10 @@ scenarios:
 
 # A scheduled pipeline also searches for new failures, from the corpus that the last one has left.
 search:
-  image: debian:12
+  image:
+    name: mambaorg/micromamba:2-debian12
+    docker: {user: root}
+    kubernetes: {user: "0"}
   parallel: 4
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
@@ -42,8 +49,9 @@ search:
       - search/*/corpus
     when: always
   script:
-    - scripts/install demo
-    - cmake --preset release
+    - scripts/install build
+    - PATH=$PWD/build/tools/bin:$PATH
+    - cmake --preset release -D DUNLIN_TESTS=OFF
     - cmake --build --preset release --target dunlin-sim
     - >-
       build/release/bin/dunlin-sim explore $(cat scenarios/sweep.txt) scenarios/cases --pretty

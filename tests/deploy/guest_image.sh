@@ -4,7 +4,7 @@
 #     make_image build/guest/image libuv1 libssl3 ...     # what Dunlin's packages depend on
 #
 # The guest has no network. So those dependencies lie in /repository, where its apt finds them, and
-# /base.tar is a bare system with the same repository, which stands in for debian:12-slim.
+# /base.tar is a bare system with the same repository, which stands in for the images' bases.
 
 # No udev: it is slow under emulation. Docker starts no container without apparmor.
 GUEST_PACKAGES=(systemd systemd-sysv dbus kmod tiny-initramfs linux-image-cloud-amd64 iproute2

@@ -5,6 +5,7 @@
 build_image() {
     systemctl start docker
     docker import /base.tar debian:12-slim
+    docker tag debian:12-slim mambaorg/micromamba:2-debian12-slim
     mkdir -p context/scripts
     cp -r /payload/new /payload/Containerfile context
     printf '#!/bin/sh\nmv new out\n' >context/scripts/package

@@ -16,7 +16,7 @@ prepare_checkout() {
     cp /payload/base.tar /tmp
     tar -rf /tmp/base.tar bin
     docker import /tmp/base.tar debian:12-slim
-    docker tag debian:12-slim debian:12
+    docker tag debian:12-slim mambaorg/micromamba:2-debian12-slim
 }
 
 compose_run() {
