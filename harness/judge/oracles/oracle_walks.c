@@ -5,6 +5,7 @@
 #include "harness/judge/oracles/reachable_quorum.h"
 #include "harness/judge/record/key_promises.h"
 #include "harness/judge/truth/obstacles.h"
+#include "harness/judge/truth/truth_consensus.h"
 #include "harness/judge/truth/uptime.h"
 
 #include <stdlib.h>
@@ -184,16 +185,24 @@ void walk_fail(struct history *history, const struct walk_record *walk, uint32_t
                      (const char *)error.data);
 }
 
-/* A flush leaves a key that is written meanwhile, with the value that the write has built on. */
-static bool may_be_spared(const struct history *history, const struct walk_record *walk,
-                          uint32_t key) {
-    for (uint32_t id = history->keys[key].last_write; id != 0; id = history->writes[id].previous) {
+static bool has_write_since(const struct history *history, const struct walk_record *walk,
+                            uint32_t last) {
+    for (uint32_t id = last; id != 0; id = history->writes[id].previous) {
         const struct write_record *write = &history->writes[id];
         if (!write->deletes && write->outcome != WRITE_NOT_WRITTEN &&
             (write->outcome == WRITE_UNDER_WAY || write->adrift || write->ended >= walk->begun))
             return true;
     }
     return false;
+}
+
+/* A flush leaves a key that is written meanwhile, with the value that the write has built on. In a
+ * linearizable keyspace, an increment or a new deadline is such a write too. */
+static bool may_be_spared(const struct history *history, const struct walk_record *walk,
+                          uint32_t key) {
+    return has_write_since(history, walk, history->keys[key].last_write) ||
+           (truth_consensus_has_begun(history, key) &&
+            has_write_since(history, walk, history->keys[key].last_update));
 }
 
 /* Another delete or an expiry may have come first, and then the flush has found nothing. */
