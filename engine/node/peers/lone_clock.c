@@ -91,7 +91,7 @@ static void review(struct node *node) {
 
 void lone_clock_ask(struct node *node) {
     struct lone_clock *own = &node->peers->clock;
-    for (uint32_t i = 0; own->must_ask && i < 2; i++) {
+    for (uint32_t i = 0; own->must_ask && !node->close_began && i < 2; i++) {
         if (is_member(node, own->witnesses[i]))
             clock_skew_probe(node, own->witnesses[i]);
     }
