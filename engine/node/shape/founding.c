@@ -28,6 +28,14 @@ static struct map_partition partition_of(const struct node *node, uint16_t parti
     return owned;
 }
 
+/* While the version is not known, release 0.9 must be able to read the map. A change may be built
+ * on it all the same, so it keeps the syncs and the quorums that a new cluster has. */
+static struct keyspace_config in_older_map(const struct node *node, struct keyspace_config config) {
+    if (protocol_may_be_new_cluster(node))
+        config.omits_dw = config.omits_sloppy = false;
+    return keyspace_config_of_old_cluster(&config);
+}
+
 struct cluster_map *founding_map(const struct node *node, struct buffer *problem) {
     struct map_contents contents = {.version = 1,
                                     .birth = node->layout_digest,
@@ -44,9 +52,8 @@ struct cluster_map *founding_map(const struct node *node, struct buffer *problem
         contents.partitions[i] = partition_of(node, (uint16_t)i);
     contents.keyspaces = memory_allocate(contents.keyspace_count * sizeof *contents.keyspaces);
     keyspaces_list(node, contents.keyspaces);
-    /* While the version is not known, release 0.9 must be able to read the map. */
     for (uint32_t i = 0; contents.protocol < PROTOCOL_DEFAULTS && i < contents.keyspace_count; i++)
-        contents.keyspaces[i] = keyspace_config_of_old_cluster(&contents.keyspaces[i]);
+        contents.keyspaces[i] = in_older_map(node, contents.keyspaces[i]);
     struct cluster_map *map = cluster_map_make(&contents, problem);
     memory_release(contents.members);
     memory_release(contents.partitions);
