@@ -213,6 +213,9 @@ void key_command_run(struct key_call *call) {
     bool is_call =
         (row->run != NULL || row->parse != NULL) && command_arity_allows(row->arity, words.count);
     finish(call, is_call ? run_row(call, row) : "ERR the key's owner does not know this command");
+    /* Its transaction was accepted with it, and so must not run without it. */
+    call->runner->notes.is_refusal |=
+        call->runner->notes.lacked != 0 && (row->flags & COMMAND_COLLECTION) != 0;
 }
 
 /* A last key without its value is an error of the command's own. */
