@@ -47,6 +47,14 @@ static uint64_t number(struct recording_codec *codec, uint64_t value, uint64_t m
     return codec->from.failed ? 0 : value;
 }
 
+/* For an enumeration that begins at 1. A failed decode gives 1, so that the field is valid. */
+static uint64_t positive(struct recording_codec *codec, uint64_t value, uint64_t most) {
+    value = number(codec, value, most);
+    codec->from.failed |= value == 0;
+    return value == 0 ? 1 : value;
+}
+
+#define POSITIVE(field, type, most) ((field) = (type)positive(codec, (field), (most)))
 #define NUMBER(field, type, most) ((field) = (type)number(codec, (field), (most)))
 #define U64(field) NUMBER(field, uint64_t, UINT64_MAX)
 #define U32(field) NUMBER(field, uint32_t, UINT32_MAX)
@@ -74,9 +82,10 @@ static void raw(struct recording_codec *codec, void *field, size_t size) {
 static void *array(struct recording_codec *codec, const void *items, uint32_t *count, size_t size) {
     NUMBER(*count, uint32_t, codec->from.left);
     void *copy = arena_allocate(&codec->arena, *count * size + 1);
-    if (codec->to != NULL && *count > 0)
-        return memcpy(copy, items, *count * size);
-    return memset(copy, 0, *count * size);
+    if (codec->to == NULL || *count == 0)
+        return memset(copy, 0, *count * size);
+    CHECK(items != NULL);
+    return memcpy(copy, items, *count * size);
 }
 
 /* --- the configuration ------------------------------------------------------------------------ */
@@ -217,7 +226,7 @@ static void disk(struct recording_codec *codec, struct disk_done *done) {
     }
     struct file_entry *files = array(codec, done->files, &count, sizeof *files);
     for (uint32_t i = 0; i < count; i++) {
-        NUMBER(files[i].file.kind, enum file_kind, FILE_VOUCHER);
+        POSITIVE(files[i].file.kind, enum file_kind, FILE_VOUCHER);
         U64(files[i].file.number);
         U32(files[i].file.checkpoint);
         U64(files[i].size);
@@ -237,7 +246,7 @@ static void fields_of_kind(struct recording_codec *codec, struct event *event) {
         SWITCH(event->brings_mark);
         break;
     case EVENT_LINK_ACCEPTED:
-        NUMBER(event->role, enum link_role, LINK_PEER);
+        POSITIVE(event->role, enum link_role, LINK_PEER);
         text(codec, &event->remote);
         break;
     case EVENT_LINK_OPENED:
