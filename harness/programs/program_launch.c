@@ -148,19 +148,24 @@ static void become_program(void *context) {
     const struct program_launch *launch = context;
     const struct live_setup *setup = launch->setup;
     const struct scenario_program *program = &setup->client->group->program;
-    const char *preloaded = getenv("LD_PRELOAD");
     struct buffer directory = {0};
     set_environment(launch);
     if (!setup->has_terminal) {
-        dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
+        int nothing = open("/dev/null", O_RDONLY);
+        if (nothing < 0)
+            return;
+        dup2(nothing, STDIN_FILENO);
         dup2(launch->output, STDOUT_FILENO);
     }
     dup2(STDOUT_FILENO, STDERR_FILENO);
     (void)close_range(STDERR_FILENO + 1, UINT_MAX, CLOSE_RANGE_CLOEXEC);
+    const char *preloaded = getenv("LD_PRELOAD");
     if (launch->library[0] != 0)
         set_variable("LD_PRELOAD", "%s %s", launch->library, preloaded != NULL ? preloaded : "");
     if (setup->has_virtual_time) {
-        fcntl(dup2(launch->clock, TIME_DESCRIPTOR), F_SETFD, 0);
+        if (dup2(launch->clock, TIME_DESCRIPTOR) < 0)
+            return;
+        fcntl(TIME_DESCRIPTOR, F_SETFD, 0);
         fix_addresses();
     }
     scenario_program_directory(setup->client->history->scenario, program, &directory);

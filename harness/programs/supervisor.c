@@ -123,7 +123,7 @@ static bool serve(pid_t program, const struct cluster_ports *guarded, const sigs
     pid_t program = task->guarded == NULL || guard >= 0 ? fork() : -1;
     if (program > 0) {
         dup2(line, LINE);
-        closefrom(dup2(guard, GUARD) == GUARD ? GUARD + 1 : GUARD);
+        closefrom(guard >= 0 && dup2(guard, GUARD) == GUARD ? GUARD + 1 : GUARD);
         supervise(program, task->guarded, &all);
     }
     if (program == 0) {

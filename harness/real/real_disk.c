@@ -105,14 +105,17 @@ static void restore(struct real_node *node) {
 static void flip_bit(struct real_node *node, DIR *files, uint32_t kinds) {
     struct prng *prng = &node->real->prng;
     uint64_t total = 0;
-    int chosen = -1;
+    int directory = dirfd(files), chosen = -1;
+    CHECK(directory >= 0);
     off_t offset = 0;
     struct file_id id;
     rewinddir(files);
     for (const struct dirent *file; (file = readdir(files)) != NULL;) {
         if (!file_parse(file->d_name, &id) || (kinds >> id.kind & 1) == 0)
             continue;
-        int descriptor = openat(dirfd(files), file->d_name, O_RDWR | O_CLOEXEC);
+        int descriptor = openat(directory, file->d_name, O_RDWR | O_CLOEXEC);
+        if (descriptor < 0)
+            continue;
         off_t size = lseek(descriptor, 0, SEEK_HOLE);
         total += size > 0 ? (uint64_t)size : 0;
         uint64_t drawn = size > 0 ? prng_below_u64(prng, total) : UINT64_MAX;
@@ -122,7 +125,7 @@ static void flip_bit(struct real_node *node, DIR *files, uint32_t kinds) {
         offset = is_chosen ? (off_t)drawn : offset;
     }
     uint8_t byte;
-    if (pread(chosen, &byte, 1, offset) == 1) {
+    if (chosen >= 0 && pread(chosen, &byte, 1, offset) == 1) {
         byte ^= (uint8_t)(1U << prng_below(prng, CHAR_BIT));
         CHECK(pwrite(chosen, &byte, 1, offset) == 1);
     }

@@ -1,5 +1,6 @@
 #include "harness/real/real_process.h"
 
+#include "engine/base/check.h"
 #include "harness/base/exit_code.h"
 
 #include <dirent.h>
@@ -63,8 +64,8 @@ pid_t process_start(const char *directory, const char *log, const char *const *a
     int flags = O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC;
     int output = chdir(directory) == 0 ? open(log, flags, 0600) : -1;
     int input = open("/dev/null", O_RDONLY | O_CLOEXEC);
-    if (dup2(input, STDIN_FILENO) >= 0 && dup2(output, STDOUT_FILENO) >= 0 &&
-        dup2(output, STDERR_FILENO) >= 0)
+    if (input >= 0 && output >= 0 && dup2(input, STDIN_FILENO) >= 0 &&
+        dup2(output, STDOUT_FILENO) >= 0 && dup2(output, STDERR_FILENO) >= 0)
         execvp(arguments[0], (char *const *)arguments);
     (void)fprintf(stderr, "cannot run %s: %s\n", arguments[0], strerror(errno));
     _exit(NOT_STARTED);
@@ -121,9 +122,11 @@ bool process_has_socket(pid_t child, unsigned long long inode) {
     DIR *descriptors = opendir(text);
     if (descriptors == NULL)
         return false;
+    int directory = dirfd(descriptors);
+    CHECK(directory >= 0);
     bool has = false;
     for (const struct dirent *entry; !has && (entry = readdir(descriptors)) != NULL;)
-        has = readlinkat(dirfd(descriptors), entry->d_name, text, sizeof text) == size &&
+        has = readlinkat(directory, entry->d_name, text, sizeof text) == size &&
               memcmp(text, wanted, (size_t)size) == 0;
     closedir(descriptors);
     return has;

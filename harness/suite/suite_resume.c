@@ -104,7 +104,8 @@ static bool save(const struct suite *suite, char path[PATH_MAX]) {
     struct buffer bytes = {0};
     (void)snprintf(path, PATH_MAX, "%s/dunlin-progress-XXXXXX",
                    directory != NULL && directory[0] != 0 ? directory : "/tmp");
-    FILE *file = fdopen(mkstemp(path), "w");
+    int descriptor = mkstemp(path);
+    FILE *file = descriptor >= 0 ? fdopen(descriptor, "w") : NULL;
     encode(suite, &bytes);
     bool is_saved = file != NULL && output_file_close(file, path, &bytes);
     buffer_deinit(&bytes);

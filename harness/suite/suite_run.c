@@ -208,7 +208,9 @@ static void run_program(struct suite_run *run, const struct suite *suite, uint64
                         struct program_options options) {
     char log[PATH_MAX];
     (void)snprintf(log, sizeof log, "%s/tests-XXXXXX", suite->scratch);
-    run->probe.tests.reports = fdopen(mkstemp(log), "r");
+    int descriptor = mkstemp(log);
+    CHECK(descriptor >= 0);
+    run->probe.tests.reports = fdopen(descriptor, "r");
     CHECK(run->probe.tests.reports != NULL && setenv("DUNLIN_TEST_LOG", log, true) == 0);
     if (!suite->options.has_no_hooks)
         runner_hooks_enable(suite->scratch, suite->selected);

@@ -186,7 +186,9 @@ static void explain_breakdown(void *context, bool engine_checked) {
     sigemptyset(&watchdog);
     sigaddset(&watchdog, SIGVTALRM); /* which may have brought us here */
     sigprocmask(SIG_UNBLOCK, &watchdog, NULL);
-    dup2(open("/dev/null", O_WRONLY), STDERR_FILENO); /* it has been said */
+    int nowhere = open("/dev/null", O_WRONLY);
+    if (nowhere >= 0)
+        dup2(nowhere, STDERR_FILENO); /* it has been said */
     breakdown_listen(tell_breakdown, work);
     begin_second_run(work);
     watchdog_begin(work->explained.run);

@@ -30,7 +30,8 @@ static void copy_file(struct owned_layer *layer, const FTSENT *entry, const char
         return;
     int from = open(entry->fts_path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK);
     int to = open(path, O_WRONLY | O_CREAT | O_EXCL, (status->st_mode & ACCESSPERMS) | S_IWUSR);
-    if (sendfile(to, from, NULL, (size_t)status->st_size) != status->st_size ||
+    if (from < 0 || to < 0 ||
+        sendfile(to, from, NULL, (size_t)status->st_size) != status->st_size ||
         futimens(to, (struct timespec[]){status->st_atim, status->st_mtim}) != 0)
         unlink(path);
     layer->bytes += status->st_size;

@@ -3,7 +3,6 @@
 #include <errno.h>
 #include <stdarg.h>
 #include <stdlib.h>
-#include <string.h>
 #include <unistd.h>
 
 void simulator_tell(struct time_request request, int descriptor) {
@@ -32,9 +31,4 @@ struct time_answer simulator_wait(uint64_t until) {
     va_end(arguments);
     simulator_tell(request, -1);
     _exit(EXIT_FAILURE);
-}
-
-void simulator_require(bool has_succeeded, const char *step) {
-    if (!has_succeeded)
-        simulator_refuse("cannot be traced: %s: %s. " USE_WALL_TIME, step, strerror(errno));
 }

@@ -145,12 +145,13 @@ int tracee_borrow(const struct tracee *tracee) {
         return copy.descriptor;
     int mailbox = socket(AF_UNIX, SOCK_DGRAM, 0);
     struct sockaddr unnamed = {.sa_family = AF_UNIX}; /* unix(7), "Autobind feature" */
+    simulator_require(mailbox >= 0, "socket");
     simulator_require(bind(mailbox, &unnamed, sizeof unnamed.sa_family) == 0, "bind");
     send_to_mailbox(tracee, descriptor, mailbox);
-    (void)recvmsg(mailbox, &(struct msghdr){.msg_control = &copy, .msg_controllen = sizeof copy},
-                  MSG_DONTWAIT);
+    struct msghdr message = {.msg_control = &copy, .msg_controllen = sizeof copy};
+    bool has_arrived = recvmsg(mailbox, &message, MSG_DONTWAIT) >= 0;
     close(mailbox);
-    return copy.descriptor;
+    return has_arrived ? copy.descriptor : -1;
 }
 
 bool socket_is_stream(pid_t thread, int descriptor) {

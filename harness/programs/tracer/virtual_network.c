@@ -50,7 +50,7 @@ void virtual_network_init(struct virtual_network *network, const struct tracer_s
 static int bind_loopback(int type) {
     union socket_address any = socket_address_loopback(AF_INET, 0);
     int bound = socket(AF_INET, type | SOCK_CLOEXEC, 0);
-    simulator_require(bind(bound, &any.any, sizeof any) == 0, "a port on 127.0.0.1");
+    simulator_require(bound >= 0 && bind(bound, &any.any, sizeof any) == 0, "a port on 127.0.0.1");
     return bound;
 }
 
