@@ -13,8 +13,9 @@
 static uint32_t keep_seen(struct history *history, const struct id_set *seen) {
     if (history->seen_count + seen->count > history->seen_capacity) {
         history->seen_capacity = history->seen_capacity * 2 + seen->count;
-        history->seen = realloc(history->seen, history->seen_capacity * sizeof *history->seen);
-        CHECK(history->seen != NULL);
+        void *grown = realloc(history->seen, history->seen_capacity * sizeof *history->seen);
+        CHECK(grown != NULL);
+        history->seen = grown;
     }
     uint32_t from = history->seen_count;
     for (uint32_t i = 0; i < seen->count; i++)
@@ -53,9 +54,9 @@ static uint32_t add_write(struct history *history, const struct write_request *r
     CHECK(request->key < history->key_count);
     if (history->write_count == history->write_capacity) {
         history->write_capacity *= 2;
-        history->writes =
-            realloc(history->writes, history->write_capacity * sizeof *history->writes);
-        CHECK(history->writes != NULL);
+        void *grown = realloc(history->writes, history->write_capacity * sizeof *history->writes);
+        CHECK(grown != NULL);
+        history->writes = grown;
     }
     uint32_t id = history->write_count++;
     struct key_record *key = &history->keys[request->key];

@@ -214,6 +214,7 @@ void truth_consensus_note_acceptance(struct history *history, uint32_t node, uin
 /* --- repair ----------------------------------------------------------------------------------- */
 
 static bool has_recovered(const struct history *history, uint32_t node) {
+    CHECK(node < SCENARIO_NODES_MAX);
     return node_set_has(history->nodes_removed, node) ||
            (history->serves_since[node].nanoseconds != INSTANT_NEVER.nanoseconds &&
             history->truth.uptime->nodes[node].whole_since != UINT64_MAX &&
