@@ -22,6 +22,7 @@ struct key_scope {
 };
 
 static inline struct key_scope key_scope_of(struct key_name key) {
+    /* NOLINTNEXTLINE(*.EnumCastOutOfRange): only the first database has an enumerator. */
     return (struct key_scope){key.name, (enum scope_database)(SCOPE_DATABASE_0 + key.database)};
 }
 

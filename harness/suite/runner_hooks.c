@@ -47,6 +47,7 @@ static void take_saved_go_flags(void) {
     if (file == NULL)
         return;
     for (size_t room = 0; getline(&line, &room, file) > 0;) {
+        /* NOLINTNEXTLINE(*.ArrayBound): strcspn() stops at the zero that ends the line. */
         line[strcspn(line, "\r\n")] = 0;
         if (strncmp(line, KEY, strlen(KEY)) == 0)
             CHECK(setenv("GOFLAGS", line + strlen(KEY), true) == 0);

@@ -92,6 +92,7 @@ const char *compare_add_axis(struct compare *compare, const char *text);
 const char *compare_add_metric(struct compare *compare, const char *name);
 /* The column of the answers a second. It is shown only with `has_throughput`. */
 static inline enum compare_column compare_throughput(const struct compare *compare) {
+    /* NOLINTNEXTLINE(*.EnumCastOutOfRange): the columns after COLUMN_COUNT have no enumerators. */
     return COLUMN_COUNT + compare->metric_count;
 }
 static inline uint32_t compare_count_columns(const struct compare *compare) {

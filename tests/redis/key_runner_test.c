@@ -445,10 +445,11 @@ static void a_damaged_index_gets_an_answer(void **state) {
     fill_hash(100);
     struct buffer whole = {0};
     buffer_append(&whole, key_state_value(&run.state));
-    for (size_t at = 1; at < 2 * 64; at++) {
+    for (size_t at = 1; at < (size_t)2 * 64; at++) {
         buffer_clear(&damaged);
         buffer_append(&damaged,
                       bytes_slice(buffer_bytes(&whole), 0, at < 64 ? whole.size : at - 63));
+        CHECK(damaged.size > 0);
         damaged.data[at % 64 % damaged.size] ^= at < 64 ? 0xff : 0;
         key_state_set_value(&run.state, buffer_bytes(&damaged));
         assert_int_equal(ASK("HGET", "k", "50")[0], '$');

@@ -108,6 +108,7 @@ static int compare_times(const void *left, const void *right) {
 /* Seconds until half of the nodes had done it, and until all had; null: they never did. */
 static void print_moments(const char *name, struct moments *moments, uint32_t count,
                           uint64_t since) {
+    CHECK(count > 0);
     for (uint32_t i = 0; i < count; i++)
         moments->at[i] = moments->at[i] == 0 ? UINT64_MAX : moments->at[i];
     qsort(moments->at, count, sizeof moments->at[0], compare_times);

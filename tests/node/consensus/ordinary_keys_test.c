@@ -79,7 +79,8 @@ static uint16_t keep(struct object *object) {
     if (known != NULL) {
         buffer_deinit(&encoded);
     } else {
-        assert_true(++search.object_count < OBJECTS_MAX);
+        search.object_count++;
+        CHECK(search.object_count < OBJECTS_MAX);
         *(known = &search.objects[search.object_count]) = encoded;
         id_map_put(&search.by_bytes, hash, known);
     }

@@ -66,7 +66,8 @@ static void report(struct node *node) {
 void divergence_note_map(struct node *node, const struct map_contents *next) {
     if (!node->replica->rollback.is_possible)
         return;
-    for (uint16_t partition = 0; partition < next->partition_count; partition++) {
+    static_assert(MAP_PARTITIONS_MAX <= UINT16_MAX);
+    for (uint16_t partition = 0; partition < (uint16_t)next->partition_count; partition++) {
         if (!has_missed_streaming(node, next, partition))
             continue;
         for (uint32_t i = 0; i < node->keyspace_count; i++)
