@@ -39,12 +39,6 @@ bool force_count(struct agreement *agreement, uint64_t from, uint64_t life) {
     return all_agree;
 }
 
-static bool keeps(const struct cluster_map *map, uint64_t id) {
-    uint16_t place = cluster_map_find(map, id);
-    return place != MAP_MEMBER_NONE &&
-           cluster_map_contents(map)->members[place].standing != STANDING_LOST;
-}
-
 /* A forced map that this node has accepted may be chosen by now, and a member that it gives up may
  * come back with another one. Later such a member may only ask for the map: it may have
  * a forced one, too, and so a greater version. */
@@ -52,7 +46,7 @@ bool force_shuts_out(const struct agreement *agreement, uint64_t from,
                      enum peer_message_kind kind) {
     const struct cluster_map *accepted = agreement->vote.map;
     if (accepted != NULL && cluster_map_is_forced(agreement->map, accepted))
-        return !keeps(accepted, from);
+        return !cluster_map_keeps(accepted, from);
     return kind != PEER_MAP_ASK && agreement_version(agreement) > MAP_FORCED_LEAP &&
-           !keeps(agreement->map, from);
+           !cluster_map_keeps(agreement->map, from);
 }

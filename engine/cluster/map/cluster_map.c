@@ -116,6 +116,11 @@ bool cluster_map_is_banned(const struct cluster_map *map, uint64_t id) {
     return index < map->contents.banned_count && map->contents.banned[index] == id;
 }
 
+bool cluster_map_keeps(const struct cluster_map *map, uint64_t id) {
+    uint16_t place = cluster_map_find(map, id);
+    return place != MAP_MEMBER_NONE && map->contents.members[place].standing != STANDING_LOST;
+}
+
 bool cluster_map_is_forced(const struct cluster_map *map, const struct cluster_map *next) {
     return next->contents.version == map->contents.version + MAP_FORCED_LEAP;
 }

@@ -167,6 +167,8 @@ bool cluster_map_stems_from(const struct cluster_map *map, uint64_t digest);
 /* The member's place, or MAP_MEMBER_NONE. */
 uint16_t cluster_map_find(const struct cluster_map *map, uint64_t id);
 bool cluster_map_is_banned(const struct cluster_map *map, uint64_t id);
+/* Whether this is a member that has not been given up. */
+bool cluster_map_keeps(const struct cluster_map *map, uint64_t id);
 /* Whether `next`, which was made from `map`, was made by cluster_map_force(). */
 bool cluster_map_is_forced(const struct cluster_map *map, const struct cluster_map *next);
 /* Which of the keyspaces has the keys of the scope, as far as no narrower one has them. */

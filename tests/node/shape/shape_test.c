@@ -53,16 +53,19 @@ static uint32_t planned_weight(struct small_cluster *cluster, uint32_t node) {
     return map->staged_count == 0 ? 0 : map->staged[0].member.weight;
 }
 
-static void propose(struct small_cluster *cluster, uint32_t node, uint32_t weight) {
-    struct buffer problem = {0};
-    struct map_change change = {
-        .kind = MAP_WEIGHT, .name = bytes_of_text("n1"), .member = {.weight = weight}};
-    struct cluster_map *next = cluster_map_stage(map_of(cluster, node), &change, &problem);
+static void send_map(struct small_cluster *cluster, uint32_t node, struct cluster_map *next) {
     assert_non_null(next);
     struct bytes words[] = {bytes_of_text("DMAP"), bytes_of_text("PROPOSE"),
                             cluster_map_bytes(next)};
     small_cluster_send_words(cluster, node, words, 3);
     cluster_map_destroy(next);
+}
+
+static void propose(struct small_cluster *cluster, uint32_t node, uint32_t weight) {
+    struct buffer problem = {0};
+    struct map_change change = {
+        .kind = MAP_WEIGHT, .name = bytes_of_text("n1"), .member = {.weight = weight}};
+    send_map(cluster, node, cluster_map_stage(map_of(cluster, node), &change, &problem));
     buffer_deinit(&problem);
 }
 
@@ -196,6 +199,26 @@ static void a_node_that_lost_its_disk_calls_no_change_agreed_that_was_not_made(v
     small_cluster_destroy(cluster);
 }
 
+/* The others would accept it, and then not listen when that node says that it is chosen. */
+static void a_map_is_forced_only_through_a_node_that_it_keeps(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create();
+    struct buffer problem = {0};
+    struct map_fate fates[NODES] = {0};
+    for (uint32_t node = 0; node < NODES; node++) {
+        const struct node *member = small_cluster_node(cluster, node);
+        uint16_t place = cluster_map_find(map_of(cluster, node), member->member_ids[member->self]);
+        fates[place] =
+            (struct map_fate){.is_lost = node == 0, .life = agreement_life(node_agreement(member))};
+    }
+    send_map(cluster, 0, cluster_map_force(map_of(cluster, 0), fates, &problem));
+    assert_non_null(strstr(small_cluster_reply(cluster, 0), "through a node that stays"));
+    send_map(cluster, 1, cluster_map_force(map_of(cluster, 1), fates, &problem));
+    assert_true(is_agreed(cluster, 1));
+    assert_true(cluster_map_contents(map_of(cluster, 2))->version > MAP_FORCED_LEAP);
+    small_cluster_destroy(cluster);
+}
+
 static bool never_welcome(struct puppet *puppet, const struct peer_message *asked,
                           struct peer_message *answer) {
     (void)puppet, (void)answer;
@@ -233,6 +256,7 @@ int main(void) {
         cmocka_unit_test(the_voters_of_an_agreed_change_agree_on_no_other_after_a_loss_of_power),
         cmocka_unit_test(of_two_changes_at_once_only_the_one_that_is_made_is_called_agreed),
         cmocka_unit_test(a_node_that_lost_its_disk_calls_no_change_agreed_that_was_not_made),
+        cmocka_unit_test(a_map_is_forced_only_through_a_node_that_it_keeps),
         cmocka_unit_test(an_empty_node_takes_no_part_before_it_hears_whether_it_is_remembered),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
