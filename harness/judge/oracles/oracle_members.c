@@ -52,6 +52,8 @@ void oracle_note_forced_map(struct history *history, uint64_t known) {
         struct membership_record *record = &history->members[i];
         if (record->left > known)
             record->left = 0;
+        if (record->stayed > known)
+            record->stayed = known;
         if (record->gone > known) {
             record->gone = 0;
             node_set_remove(&history->nodes_removed, i);

@@ -102,10 +102,33 @@ static void a_forced_map_may_drop_only_a_removal_that_no_member_knew(void **stat
     recorded_end(&recorded);
 }
 
+/* Map 4 has n3, and map 3 is then made by members that knew map `known`, and removes it. */
+static void remove_after_loss(struct recorded *recorded, uint64_t known) {
+    struct cluster_map *first = map_with_third(4), *removal = map_without_third();
+    recorded_begin(recorded, THREE);
+    oracle_check_map(recorded->history, first, (struct instant){0});
+    oracle_note_forced_map(recorded->history, known);
+    oracle_check_map(recorded->history, removal, (struct instant){0});
+    cluster_map_destroy(first);
+    cluster_map_destroy(removal);
+}
+
+static void a_map_that_no_member_has_any_more_readmits_nobody(void **state) {
+    (void)state;
+    struct recorded recorded;
+    remove_after_loss(&recorded, 2);
+    assert_oracle_silent(&recorded);
+    recorded_end(&recorded);
+    remove_after_loss(&recorded, 4);
+    assert_oracle_speaks(&recorded, ORACLE_REMOVED_MEMBERS);
+    recorded_end(&recorded);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_member_that_was_removed_and_comes_back_is_noticed),
         cmocka_unit_test(a_forced_map_may_drop_only_a_removal_that_no_member_knew),
+        cmocka_unit_test(a_map_that_no_member_has_any_more_readmits_nobody),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
