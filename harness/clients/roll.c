@@ -4,6 +4,8 @@
 #include "engine/base/list.h"
 #include "engine/base/text.h"
 #include "engine/cluster/map/cluster_map_change.h"
+#include "engine/cluster/map/cluster_map_draft.h"
+#include "engine/cluster/map/cluster_map_rules.h"
 
 #include <stdlib.h>
 
@@ -55,6 +57,10 @@ bool roll_is_current(const struct roll *roll, const struct cluster_map *map) {
     return cluster_map_contents(map)->version >= roll->version;
 }
 
+static uint16_t place_of(const struct roll *roll, const struct cluster_map *map, uint32_t node) {
+    return cluster_map_find(map, hash64(bytes_of_text(roll->scenario->cluster.nodes[node].name)));
+}
+
 static bool is_leaving(const struct cluster_map *map, uint16_t member) {
     return member == MAP_MEMBER_NONE ||
            map_member_leaves(&cluster_map_contents(map)->members[member]);
@@ -70,8 +76,7 @@ static void keep(struct roll *roll, const struct cluster_map *map) {
 
 void roll_note(struct roll *roll, enum map_change_kind kind, uint32_t node,
                const struct cluster_map *map) {
-    const char *name = roll->scenario->cluster.nodes[node].name;
-    uint16_t member = cluster_map_find(map, hash64(bytes_of_text(name)));
+    uint16_t member = place_of(roll, map, node);
     enum membership_state *state = &roll->members[node];
     keep(roll, map);
     if (kind == MAP_ADD && *state == OUTSIDE && member != MAP_MEMBER_NONE)
@@ -97,6 +102,11 @@ void roll_replace_lost(struct roll *roll) {
         roll->is_lost[i] = roll->is_forced_out[i];
 }
 
+static void start_empty(struct roll *roll, uint32_t node) {
+    roll->is_forced_out[node] = roll->is_lost[node] = false;
+    roll->members[node] = LET_IN;
+}
+
 /* No forced map can do without a serving member. Then empty machines take the places of the lost
  * ones, as the command advises. */
 static void choose_heir(struct roll *roll) {
@@ -108,17 +118,14 @@ static void choose_heir(struct roll *roll) {
         }
     }
     for (uint32_t i = 0; i < count; i++) {
-        if (!roll->is_forced_out[i] || !roll->is_serving[i])
-            continue;
-        roll->is_forced_out[i] = roll->is_lost[i] = false;
-        roll->members[i] = LET_IN;
+        if (roll->is_forced_out[i] && roll->is_serving[i])
+            start_empty(roll, i);
     }
 }
 
 static void note_serving(struct roll *roll, const struct cluster_map *map) {
     for (uint32_t i = 0; i < roll->scenario->cluster.node_count; i++) {
-        uint16_t member =
-            cluster_map_find(map, hash64(bytes_of_text(roll->scenario->cluster.nodes[i].name)));
+        uint16_t member = place_of(roll, map, i);
         roll->is_serving[i] =
             member != MAP_MEMBER_NONE &&
             cluster_map_contents(map)->members[member].standing == STANDING_SERVING;
@@ -170,14 +177,14 @@ void roll_hear(struct roll *roll, const struct cluster_map *map) {
     for (uint32_t i = 0; i < roll->scenario->cluster.node_count; i++) {
         uint64_t id = hash64(bytes_of_text(roll->scenario->cluster.nodes[i].name));
         uint16_t member = cluster_map_find(map, id);
-        roll->awaits_force |= roll->is_forced_out[i] && member != MAP_MEMBER_NONE &&
-                              cluster_map_contents(map)->members[member].standing != STANDING_LOST;
+        roll->awaits_force |= roll->is_forced_out[i] && cluster_map_keeps(map, id);
         if (cluster_map_is_banned(map, id)) {
             removes |= roll->members[i] != GONE;
             roll->members[i] = GONE;
         } else if (member != MAP_MEMBER_NONE && is_leaving(map, member)) {
             roll->members[i] = LEAVING;
-        } else if (member != MAP_MEMBER_NONE && roll->members[i] >= LEAVING) {
+        } else if (member != MAP_MEMBER_NONE && roll->members[i] >= LEAVING &&
+                   !roll->is_forced_out[i]) {
             /* A forced map has dropped its removal. */
             roll->members[i] = LET_IN;
         }
@@ -190,6 +197,23 @@ void roll_hear(struct roll *roll, const struct cluster_map *map) {
     roll->is_stuck &= !has_awaited_force || roll->awaits_force;
     if (removes)
         roll->removal = roll->version_heard;
+}
+
+bool roll_has_any_forced_out(const struct roll *roll) {
+    bool has = false;
+    for (uint32_t i = 0; i < roll->scenario->cluster.node_count; i++)
+        has |= roll->is_forced_out[i];
+    return has;
+}
+
+void roll_hear_newest(struct roll *roll, const struct cluster_map *map) {
+    if (roll->version_heard <= (map == NULL ? 1 : cluster_map_contents(map)->version))
+        return;
+    roll->version_heard = 0;
+    if (map != NULL)
+        roll_hear(roll, map);
+    for (uint32_t i = 0; map == NULL && i < roll->scenario->cluster.founder_count; i++)
+        roll->awaits_force |= roll->is_forced_out[i];
 }
 
 void roll_hear_synced(struct roll *roll, const struct cluster_map *map) {
@@ -207,11 +231,42 @@ bool roll_is_stuck(const struct roll *roll) {
     return roll->is_stuck;
 }
 
+/* Whether a data centre would keep some hosts, but fewer than a keyspace has replicas there. */
+static bool leaves_too_few_hosts(const struct roll *roll, const struct cluster_map *map) {
+    struct map_contents draft = map_draft_of(map);
+    for (uint32_t i = 0; i < roll->scenario->cluster.node_count; i++) {
+        if (roll->is_forced_out[i] && place_of(roll, map, i) != MAP_MEMBER_NONE)
+            draft.members[place_of(roll, map, i)].standing = STANDING_LOST;
+    }
+    uint32_t count;
+    const struct keyspace_config *keyspaces = map_target_keyspaces(&draft, &count);
+    bool are_too_few = false;
+    for (uint32_t i = 0; i < count; i++) {
+        for (uint32_t j = 0; j < keyspaces[i].centres.count; j++) {
+            const struct centre *centre = &keyspaces[i].centres.list[j];
+            uint32_t hosts = map_hosts_in(&draft, centre->name);
+            are_too_few |= hosts > 0 && hosts < centre->n;
+        }
+    }
+    map_draft_deinit(&draft);
+    return are_too_few;
+}
+
+/* A node that lags behind shows members that have been given up since. */
+void roll_keep_enough_hosts(struct roll *roll, const struct cluster_map *map) {
+    if (cluster_map_contents(map)->version < roll->version_heard ||
+        !leaves_too_few_hosts(roll, map))
+        return;
+    for (uint32_t i = 0; i < roll->scenario->cluster.node_count; i++) {
+        if (roll->is_forced_out[i] && !is_leaving(map, place_of(roll, map, i)))
+            start_empty(roll, i);
+    }
+}
+
 struct cluster_map *roll_force(struct roll *roll, const struct cluster_map *map) {
     struct map_fate fates[SCENARIO_NODES_MAX] = {0};
     for (uint32_t i = 0; i < roll->scenario->cluster.node_count; i++) {
-        uint64_t id = hash64(bytes_of_text(roll->scenario->cluster.nodes[i].name));
-        uint16_t member = cluster_map_find(map, id);
+        uint16_t member = place_of(roll, map, i);
         if (member == MAP_MEMBER_NONE)
             continue;
         fates[member] = (struct map_fate){.is_lost = roll->is_forced_out[i],
@@ -226,6 +281,7 @@ struct cluster_map *roll_force(struct roll *roll, const struct cluster_map *map)
     if (forced == NULL && roll->awaits_force) {
         note_serving(roll, map);
         choose_heir(roll);
+        roll_keep_enough_hosts(roll, map);
     }
     return forced;
 }

@@ -23,6 +23,9 @@ void roll_hear(struct roll *roll, const struct cluster_map *map);
 /* The same map once that node has synced it; until then it tells nobody. If it has a new removal,
  * it counts as noted: who goes by an older one may wait for the removed node for ever. */
 void roll_hear_synced(struct roll *roll, const struct cluster_map *map);
+/* The newest map that any member has; null: the first. If a later one was heard of, that is lost,
+ * and whom it had forced out must be forced out again. */
+void roll_hear_newest(struct roll *roll, const struct cluster_map *map);
 /* The node's machine is gone. Another one takes its place, with an empty disk, when the members
  * refuse to give it up. After roll_replace_lost() others do so for all that are lost: those that
  * were given up are refused for ever. */
@@ -30,9 +33,13 @@ void roll_lose(struct roll *roll, uint32_t node);
 bool roll_has_lost(const struct roll *roll, uint32_t node);
 void roll_replace_lost(struct roll *roll);
 /* No machine takes this lost node's place: a forced map gives it up, however many go with it,
- * unless no serving member would be left. */
+ * unless no serving member, or too few hosts, would be left. */
 void roll_force_out(struct roll *roll, uint32_t node);
 bool roll_is_forced_out(const struct roll *roll, uint32_t node);
+bool roll_has_any_forced_out(const struct roll *roll);
+/* No map can be forced that leaves a data centre fewer hosts than replicas. Empty machines then
+ * take the places of the lost ones, as docs/recovery.md says. */
+void roll_keep_enough_hosts(struct roll *roll, const struct cluster_map *map);
 /* Whether such a map has left no member in this data centre. Others may have joined since. */
 bool roll_has_forced_out(const struct roll *roll, struct bytes datacentre);
 /* The node whose data centre takes the keyspaces that have no other one left. */

@@ -217,6 +217,7 @@ static bool choose_command(struct real *real, struct command_line *command) {
     struct administrator *administrator = real->run->administrators[admin->turn % ADMINISTRATORS];
     admin->ordered_by = NULL;
     if (roll_awaits_force(real->run->roll)) {
+        roll_keep_enough_hosts(real->run->roll, real->map);
         spell_force_out(command, real);
         return true;
     }

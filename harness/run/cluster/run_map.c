@@ -111,11 +111,31 @@ static bool map_is_stuck(const struct run *run) {
     return lost * 2 > count;
 }
 
+/* While a member does not serve, its disk may have a newer map than all others. */
+static void tell_newest_map(struct run *run) {
+    const struct node *newest = NULL;
+    for (uint32_t i = 0; i < run->scenario->cluster.node_count; i++) {
+        const struct node *node = run->nodes[i].node;
+        if (!roll_needs(run->roll, i))
+            continue;
+        if (node == NULL || node_phase(node) != NODE_SERVING)
+            return;
+        if (newest == NULL || node_map_version(node) > node_map_version(newest))
+            newest = node;
+    }
+    if (newest == NULL)
+        return;
+    const struct agreement *agreement = node_agreement(newest);
+    roll_hear_newest(run->roll, agreement == NULL ? NULL : agreement_map(agreement));
+}
+
 /* The administrators force a map then. They ask each node for the life of its disk. */
 void run_watch_voters(struct run *run) {
     uint64_t lives[SCENARIO_NODES_MAX] = {0};
     if (run->roll == NULL)
         return;
+    if (roll_has_any_forced_out(run->roll))
+        tell_newest_map(run);
     bool is_stuck = map_is_stuck(run) || roll_awaits_force(run->roll);
     for (uint32_t i = 0; is_stuck && i < run->scenario->cluster.node_count; i++) {
         struct node_figures figures = {0};
