@@ -10,12 +10,23 @@ void help_add(struct help *help, enum help_kind kind, const char *term, const ch
     help->items[help->count++] = (struct help_item){kind, term, meaning};
 }
 
+/* Returns the last blank that fits, or null. A command in backticks stays whole, to be pasted. */
+static const char *find_break(const char *text, int room) {
+    const char *space = NULL;
+    bool is_in_code = false;
+    for (const char *at = text; *at != 0 && (at <= text + room || space == NULL); at++) {
+        is_in_code ^= *at == '`';
+        space = *at == ' ' && !is_in_code ? at : space;
+    }
+    return space;
+}
+
 static void print_item(const struct help_item *item, int width, FILE *stream) {
     const char *term = item->term, *text = item->meaning;
     int room = HELP_COLUMNS - width - 4;
     do {
         int size = (int)strlen(text);
-        const char *space = size > room ? memrchr(text, ' ', (size_t)room + 1) : NULL;
+        const char *space = size > room ? find_break(text, room) : NULL;
         size = space != NULL ? (int)(space - text) : size;
         (void)fprintf(stream, "  %-*s  %.*s\n", width, term, size, text);
         term = "";

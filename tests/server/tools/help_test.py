@@ -79,6 +79,8 @@ class Guidance(HelpTest):
             program, _, words = command.partition(" ")
             text = self.shell(f"{program} help {words}")
             self.assertEqual(text, self.shell(f"{command} --help"))
+            self.assertFalse([line for line in text.splitlines() if line.count("`") % 2],
+                             "a command in backticks must stay on one line")
             self.assertRegex(text, rf"^[Uu]sage: {command}\s")
             self.assertLessEqual(set(re.findall(r"--[a-z-]+", text.split("\n\n")[0])),
                                  {form.split()[0] for form in options_in(rows)}, command)
