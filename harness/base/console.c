@@ -3,6 +3,7 @@
 #include "engine/base/text.h"
 #include "server/text/quoting.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/ioctl.h>
@@ -13,6 +14,7 @@ enum { LABEL_COLUMNS_MAX = 36, COLUMNS_MIN = 40, COLUMNS_USUAL = 100, NARROW_IND
 struct wrapper {
     FILE *inner;
     struct buffer line; /* that has not ended yet */
+    bool is_quoted;     /* Whether a command's quoted word goes on in the next line. */
 };
 
 static struct {
@@ -60,33 +62,72 @@ static size_t indent_of(struct bytes line) {
     return start == 0 ? 0 : start + 2;
 }
 
-static bool is_command(struct bytes line) {
-    return bytes_start_with(line, bytes_of_text("      replay  ")) ||
-           bytes_start_with(line, bytes_of_text("      again  ")) ||
-           bytes_start_with(line, bytes_of_text("  dunlin cluster "));
+/* Error messages also begin with the program's name, but a colon follows the subcommand. */
+static bool begins_command(struct bytes text) {
+    struct buffer own = {0};
+    append_shell_word(&own, program_invocation_name);
+    const struct bytes programs[] = {buffer_bytes(&own), bytes_of_text("dunlin"),
+                                     bytes_of_text("dunlin-sim")};
+    bool is_command = false;
+    for (size_t i = 0; i < sizeof programs / sizeof programs[0]; i++) {
+        size_t end = programs[i].size;
+        if (!bytes_start_with(text, programs[i]) || end == text.size || text.data[end] != ' ')
+            continue;
+        while (end + 1 < text.size && text.data[end + 1] != ' ')
+            end++;
+        is_command |= text.data[end] != ':';
+    }
+    buffer_deinit(&own);
+    return is_command;
 }
 
-static size_t end_of_word(struct bytes line, size_t at, bool has_quotes) {
-    for (bool is_quoted = false; at < line.size && (is_quoted || line.data[at] != ' '); at++) {
-        if (has_quotes && !is_quoted && line.data[at] == '\\' && at + 1 < line.size)
+/* Returns where the line's command begins, or the line's size if it has none. */
+static size_t find_command(struct bytes line) {
+    for (size_t at = 0; at < line.size; at++) {
+        bool follows_label = at >= 2 && memcmp(line.data + at - 2, "  ", 2) == 0;
+        if ((at == 0 || follows_label) && begins_command(bytes_slice(line, at, line.size - at)))
+            return at;
+    }
+    return line.size;
+}
+
+static size_t end_of_shell_word(struct bytes line, size_t at, bool *is_quoted) {
+    for (; at < line.size && (*is_quoted || line.data[at] != ' '); at++) {
+        if (!*is_quoted && line.data[at] == '\\' && at + 1 < line.size)
             at++;
-        else if (has_quotes && line.data[at] == '\'')
-            is_quoted = !is_quoted;
+        else if (line.data[at] == '\'')
+            *is_quoted = !*is_quoted;
     }
     return at;
 }
 
-void console_append_wrapped(struct buffer *to, struct bytes line) {
-    size_t columns = console_columns();
-    const char *continued = is_command(line) && columns_of(line) > columns ? " \\" : "";
-    size_t indent = indent_of(line), room = columns - strlen(continued), column = 0;
+static size_t end_of_prose_word(struct bytes line, size_t at) {
+    for (; at < line.size && line.data[at] != ' '; at++) {
+        const uint8_t *closing =
+            line.data[at] == '`' ? memchr(line.data + at + 1, '`', line.size - at - 1) : NULL;
+        at = closing != NULL ? (size_t)(closing - line.data) : at;
+    }
+    return at;
+}
+
+static void append_wrapped(struct buffer *to, struct bytes line, bool *is_quoted) {
+    size_t columns = console_columns(), margin = skip_blanks(line, 0);
+    bool is_comment = !*is_quoted && bytes_start_with(bytes_slice(line, margin, line.size - margin),
+                                                      bytes_of_text("# "));
+    size_t command = *is_quoted ? 0 : is_comment ? line.size : find_command(line);
+    bool has_command = command < line.size;
+    const char *ending = has_command && columns_of(line) > columns ? " \\" : "";
+    const char *opening = is_comment ? "# " : "";
+    size_t indent = is_comment ? margin : indent_of(line), column = 0;
     indent = indent > columns / 2 ? NARROW_INDENT : indent;
     for (size_t at = 0, end; at < line.size; at = end) {
-        size_t start = skip_blanks(line, at);
-        end = end_of_word(line, start, is_command(line));
-        if (column > indent && column + columns_of(bytes_slice(line, at, end - at)) > room) {
-            append_format(to, "%s\n%*s", continued, (int)indent, "");
-            column = indent;
+        size_t start = *is_quoted ? at : skip_blanks(line, at);
+        end = start >= command ? end_of_shell_word(line, start, is_quoted)
+                               : end_of_prose_word(line, start);
+        if (column > indent + strlen(opening) && (!has_command || start > command) &&
+            column + columns_of(bytes_slice(line, at, end - at)) > columns - strlen(ending)) {
+            append_format(to, "%s\n%*s%s", ending, (int)indent, "", opening);
+            column = indent + strlen(opening);
             at = start;
         }
         buffer_append(to, bytes_slice(line, at, end - at));
@@ -102,7 +143,7 @@ static void take_text(struct wrapper *wrapper, struct bytes text, struct buffer 
             buffer_put_u8(&wrapper->line, text.data[i]);
             continue;
         }
-        console_append_wrapped(to, buffer_bytes(&wrapper->line));
+        append_wrapped(to, buffer_bytes(&wrapper->line), &wrapper->is_quoted);
         text_append(to, "\n");
         buffer_clear(&wrapper->line);
     }

@@ -6,6 +6,13 @@
  *
  * From then on, long lines on this process's stdout and stderr are wrapped, whoever writes them.
  * Files are not affected, nor is output that is piped without --pretty: programs parse that.
+ *
+ * Lines are broken only at blanks, and what a user may paste still works:
+ *
+ *     a command   It begins with one of our programs, at the start of a line or behind two blanks.
+ *                 It is continued with backslashes, and its quoted words stay as they are.
+ *     `a span`    It stays on one line. A command inside a sentence needs these backticks.
+ *     # comment   Each of its lines begins with the sign.
  */
 #ifndef DUNLIN_HARNESS_CONSOLE_H
 #define DUNLIN_HARNESS_CONSOLE_H
@@ -31,8 +38,5 @@ size_t console_columns(void);
 bool console_wants_details(void);
 /* Plain text where colours are not wanted. */
 void console_append_coloured(struct buffer *to, enum colour colour, const char *text);
-/* One line, without its end. It is broken only at blanks, so that paths stay whole. A command is
- * continued with a backslash, so that it can still be pasted. */
-void console_append_wrapped(struct buffer *to, struct bytes line);
 
 #endif

@@ -42,7 +42,7 @@ static int check_server(struct suite_options *options) {
         return options_refuse("--server replaces the cluster, so it takes no FILE or --config");
     if (!machine_find_program(options->server, path))
         return options_refuse("--server: there is no program '%s'. Name one to start, not an "
-                              "address. To get one: apt install redis-server",
+                              "address. To get one: `apt install redis-server`",
                               options->server);
     return 0;
 }

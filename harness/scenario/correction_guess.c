@@ -24,7 +24,7 @@ static const struct guess {
     const char *why;
 } GUESSES[] = {
     {"top", "seed seeds runs iterations", "",
-     .why = "seeds are given on the command line: dunlin-sim run FILE --seeds 1..20"},
+     .why = "seeds are given on the command line: `dunlin-sim run FILE --seeds 1..20`"},
     {"faults", "name comment description", "", .why = "write a comment, after #"},
     RENAME("top", "title summary comment claim", "proves"),
     RENAME("top", "workload workloads load", "clients"),

@@ -72,7 +72,8 @@ static void append_details(const struct finding_report *finding, bool is_brief, 
     append_field(to, "data", WIDTH, texts[TEXT_DATA]);
     append_field(to, "resent by", WIDTH, texts[TEXT_SENDER]);
     append_field(to, "remedy", WIDTH, is_brief ? "" : texts[TEXT_REMEDY]);
-    append_field(to, "rerun", WIDTH, texts[TEXT_RERUN]);
+    /* Indentation would change an argument of several lines. */
+    append_format(to, "      %-*s%s\n", WIDTH, "rerun", texts[TEXT_RERUN]);
 }
 
 static bool begins_class(const struct suite *suite, const struct finding_report *finding) {

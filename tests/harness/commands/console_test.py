@@ -1,4 +1,5 @@
 """What people get from run, tradeoff and explore.   usage: console_test.py DUNLIN_SIM"""
+import contextlib
 import os
 import pathlib
 import pty
@@ -62,16 +63,7 @@ class Console(unittest.TestCase):
 
     def test_text_follows_the_width_of_the_terminal(self):
         for columns, least in (60, 50), (160, 101):
-            try:
-                ours, theirs = pty.openpty()
-            except OSError:
-                self.skipTest("this system has no /dev/pts")
-            termios.tcsetwinsize(theirs, (24, columns))
-            subprocess.run([SIM, "run", "loses.yaml"], cwd=self.folder, stdout=theirs,
-                           stderr=subprocess.DEVNULL, env={"NO_COLOR": "1"})
-            said = b""
-            while b"0 failed" not in said:
-                said += os.read(ours, 4096)
+            said = self.on_terminal(columns, "run", "loses.yaml")
             self.assertIn(max(map(len, said.splitlines())), range(least, columns + 1), said)
 
     def test_a_bound_that_holds_shows_its_values_also_after_a_merge(self):
@@ -99,6 +91,38 @@ class Console(unittest.TestCase):
         command = re.search(r"^      replay +((.*\\\n)+.*)", self.pretty("run", name), re.M)[1]
         done = subprocess.run(command, shell=True, cwd=self.folder, capture_output=True, text=True)
         self.assertRegex(done.stdout, "FAIL  loses .* durability")
+
+    def on_terminal(self, columns, *words):
+        try:
+            ours, theirs = pty.openpty()
+        except OSError:
+            self.skipTest("this system has no /dev/pts")
+        termios.tcsetwinsize(theirs, (24, columns))
+        said = b""
+        with subprocess.Popen(["./sim", *words], cwd=self.folder, stdout=theirs, stderr=theirs,
+                              env={"NO_COLOR": "1"}), open(ours, "rb", 0) as terminal:
+            os.close(theirs)
+            with contextlib.suppress(OSError):  # Linux reports the end as an error.
+                while more := terminal.read(4096):
+                    said += more
+        return said.decode().replace("\r\n", "\n")
+
+    def test_the_steps_of_a_tradeoff_can_be_pasted_with_their_comments(self):
+        (self.folder / "s.yaml").write_text(
+            "name: s\nduration: 2s\nclients: [{rate: 400, mix: {set: 1, get: 1}}]\n")
+        said = self.on_terminal(40, "tradeoff", "s.yaml", "--r", "3", "--w", "3", "--seed", "1",
+                                "-o", "out", "--jobs", "1")
+        steps = re.search("(?s)# For an existing.*?--wait\n", said)[0]
+        self.assertIn("\\\n", steps)
+        done = subprocess.run(["sh", "-ec", 'dunlin() { echo "$@"; }\n' + steps], text=True,
+                              capture_output=True, check=True)
+        self.assertRegex(done.stdout, r"\Acluster keyspace .*w=3.*\ncluster plan\ncluster commit")
+
+    def test_a_command_in_a_sentence_stays_on_one_line(self):
+        (self.folder / "s.yaml").write_text("name: s\nseeds: 20\n")
+        for columns in range(40, 100, 10):
+            self.assertIn("`dunlin-sim run FILE --seeds 1..20`",
+                          self.on_terminal(columns, "run", "s.yaml"))
 
     def test_many_groups_get_several_tables(self):
         groups = ", ".join(f"{{name: group{letter}, rate: 9}}" for letter in "abcdefgh")
