@@ -145,7 +145,7 @@ static struct key_access *add_access(struct fault_injection *probe,
                                   .digest = connection->probed_digest,
                                   .connection = connection->number,
                                   .database = database,
-                                  .test = test_timeline_current(&probe->tests),
+                                  .test = test_timeline_place_command(&probe->tests),
                                   .sent_at = sent->at,
                                   .event = sent->event - 1,
                                   .writes = (sent->flags & COMMAND_WRITES) != 0};

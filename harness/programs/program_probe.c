@@ -215,7 +215,7 @@ static void note_refusal(struct programs *all, const struct sent_command *sent,
     if (bytes_start_with(reply, bytes_of_text("-NOSCRIPT")) ||
         bytes_start_with(reply, bytes_of_text("-WRONGTYPE")) || is_optional(text))
         return;
-    uint32_t test = test_timeline_current(&probe->tests);
+    uint32_t test = test_timeline_place_command(&probe->tests);
     probe->tests.items[test].has_refusal = true;
     probe->lacks +=
         all->server == NULL && (sent->command == NULL || !command_is_offered(sent->command));

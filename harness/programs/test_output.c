@@ -14,6 +14,7 @@ enum form {
     FORM_UNITTEST_RESULT,
     FORM_UNITTEST_END,
     FORM_GAP,
+    FORM_NODE_SKIPS,
     FORM_CARGO_PASSES,
     FORM_PASSES,
     FORM_NODE_PASSES,
@@ -35,6 +36,7 @@ static const char *const PATTERNS[FORMS] = {
         "^(ok|FAIL|ERROR|unexpected success|expected failure|skipped ['\"].*)$",
     [FORM_UNITTEST_END] = "^={70}$|^Ran [0-9]+ tests? in ",
     [FORM_GAP] = "^\\.\\.\\. [0-9]+ bytes of output are left out \\.\\.\\.$",
+    [FORM_NODE_SKIPS] = "^(ℹ|#) (skipped|todo) [1-9]|# EXPECTED FAILURE",
     [FORM_CARGO_PASSES] = "^test result: [A-Za-z]+\\. ([0-9]+) passed",
     [FORM_PASSES] = "\\<([0-9]+) pass(ed|ing)",
     [FORM_NODE_PASSES] = "^ℹ pass ([0-9]+)",
@@ -163,8 +165,10 @@ void test_timeline_hear(struct test_timeline *tests, struct bytes line) {
     struct groups groups;
     struct output_line heard = output_line_of(line, &plain);
     tests->has_gap |= matches(FORM_GAP, heard.text, &groups);
-    if (!tests->is_reported)
+    if (!tests->is_reported) {
         hear_test(tests, heard);
+        tests->has_skipped_sender |= matches(FORM_NODE_SKIPS, heard.text, &groups);
+    }
     hear_summary(tests, heard.text);
     buffer_deinit(&plain);
 }

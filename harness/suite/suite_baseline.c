@@ -54,6 +54,7 @@ static bool run_in_child(void *context, uint64_t job, struct child *child) {
     buffer_put_u8(&answer, tests->is_reported);
     buffer_put_u8(&answer, tests->has_hook);
     buffer_put_u8(&answer, tests->is_unlinked);
+    buffer_put_u8(&answer, tests->has_skipped_sender);
     buffer_put_bytes(&answer, bytes_of(tests->items, tests->count * sizeof *tests->items));
     put_last_output(run.trial.log, &answer);
     run.outcome.blames_copies = names_overlay_error(run.trial.log);
@@ -74,6 +75,7 @@ static void take_timeline(struct baseline *baseline, struct reader *answer) {
     tests->is_reported = reader_u8(answer) != 0;
     tests->has_hook = reader_u8(answer) != 0;
     tests->is_unlinked = reader_u8(answer) != 0;
+    tests->has_skipped_sender = reader_u8(answer) != 0;
     struct bytes sections = reader_bytes(answer);
     if (baseline->run == 0)
         baseline->failed_first.count = 0;
@@ -255,8 +257,8 @@ static void explain_refusals(const struct baseline *baseline) {
          suite->options.server != NULL ? "The server answered these commands with errors:"
                                        : "The cluster answered these commands with errors:");
     if (suite->outcome.lacks_commands && suite->options.server == NULL)
-        suite_note(suite, "For commands that Dunlin lacks, install Valkey or Redis (apt install "
-                          "redis-server), and add --server redis-server.");
+        suite_note(suite, "For commands that Dunlin lacks, install Valkey or Redis (`apt install "
+                          "redis-server`), and add --server redis-server.");
 }
 
 static bool has_wanted_tests(struct suite *suite) {
@@ -289,7 +291,7 @@ static void explain_links(struct suite *suite) {
         suite_note(
             suite,
             "Note: the hooks found no tests, so commands are not linked to tests. They follow "
-            "pytest, unittest, RSpec, Minitest, Mocha, Jest, AVA and go test.");
+            "pytest, unittest, RSpec, Minitest, Mocha, Jest, AVA, node:test and go test.");
 }
 
 static bool examine(const struct baseline *baseline) {

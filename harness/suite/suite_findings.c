@@ -183,7 +183,17 @@ static const char *name_other_sender(const struct suite *suite, const struct fin
                : "";
 }
 
-/* A fix must not pass because its test no longer runs, or the later one that notices the bug. */
+static bool has_namesake(const struct suite *suite, const struct test_section *test) {
+    for (uint32_t i = 0; i < suite->tests.count; i++) {
+        const struct test_section *other = &suite->tests.items[i];
+        if (other != test && strcmp(other->test.name, test->test.name) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* A fix must not pass because its test no longer runs, or the later one that notices the bug. A
+ * namesake would satisfy --test in its place, so the number of passing tests must hold too. */
 static void append_demand(const struct suite *suite, const struct finding *finding,
                           struct buffer *to) {
     const struct test_section *own = suite_test_of(suite, finding->experiment.access);
@@ -193,6 +203,7 @@ static void append_demand(const struct suite *suite, const struct finding *findi
                                         strcmp(finding->test.name, own->test.name) != 0);
     if (own != NULL && (own->is_announced || !needs_others))
         append_option(to, " --test ", own->test.name);
+    needs_others = needs_others || has_namesake(suite, own);
     if (needs_others && suite->outcome.passes > 0)
         append_format(to, " --min-tests %u", suite->outcome.passes);
     if (suite->selected != NULL && !needs_others &&

@@ -114,6 +114,16 @@ static void add_missing_test(struct suite_run *run, const struct suite *suite) {
     }
 }
 
+/* A pipe can hide the exit code. Tests that overlap still report that one of them has failed. */
+static void add_hidden_failure(struct suite_run *run) {
+    const struct test_timeline *tests = &run->probe.tests;
+    for (uint32_t i = 0; i < tests->count && run->tests.count == 0; i++) {
+        if (tests->items[i].result == TEST_FAILED)
+            failed_tests_add(&run->tests, bytes_of_text("one of the tests that overlap"),
+                             bytes_of_text(tests->items[i].test.reason));
+    }
+}
+
 /* A run that is stopped early prints no summary, so a hook's reports come before the output. */
 static void name_failures(struct suite_run *run, const struct suite *suite, bool is_unlinked) {
     const struct test_timeline *tests = &run->probe.tests;
@@ -130,6 +140,8 @@ static void name_failures(struct suite_run *run, const struct suite *suite, bool
     }
     for (uint32_t i = 0; !is_reported && i < printed->count; i++)
         add_printed_failure(run, &printed->items[i]);
+    if (is_unlinked && tests->is_reported && run->outcome.kind == OUTCOME_PASSED)
+        add_hidden_failure(run);
     if (!is_unlinked && !tests->is_reported && !run->probe.is_stopped &&
         run->probe.fault != PROBE_NONE && run->probe.fault != PROBE_KILL)
         add_missing_test(run, suite);

@@ -257,6 +257,9 @@ static enum suite_verdict discount(const struct suite *suite, const struct findi
         return suite_test_of(suite, experiment->access)->result == TEST_SKIPPED
                    ? SUITE_IN_SKIPPED_TEST
                    : SUITE_UNPLACED;
+    if (!shows_test && suite->tests.has_skipped_sender &&
+        suite_test_of(suite, experiment->access) == NULL)
+        return SUITE_IN_SKIPPED_TEST;
     return !shows_test && suite_may_hide_failure(suite, experiment->access) ? SUITE_UNPLACED
                                                                             : finding->verdict;
 }

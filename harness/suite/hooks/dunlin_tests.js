@@ -1,10 +1,10 @@
-// Tells dunlin-sim when each test of Mocha, Jest or AVA begins and ends, and runs only some if it
-// asks.
+// Tells dunlin-sim when each test of Mocha, Jest, AVA or node:test begins and ends. The first three
+// run only some tests if it asks.
 "use strict";
 const EventEmitter = require("events");
 const { existsSync, openSync, readFileSync, writeSync } = require("fs");
 const Module = require("module");
-const { relative } = require("path");
+const { basename, relative } = require("path");
 const { setImmediate } = require("timers"); // Tests may replace the global one with a fake.
 
 const log = openSync(process.env.DUNLIN_TEST_LOG || "/dev/null", "a");
@@ -12,6 +12,10 @@ const only = process.env.DUNLIN_TEST_ONLY && process.env.DUNLIN_TEST_ONLY.split(
 const { DUNLIN_TEST_SKIP: skipFile, DUNLIN_TEST_STOP: stopFile } = process.env;
 const skipped = new Set(skipFile ? readFileSync(skipFile, "utf8").split("\n") : []);
 const followed = new WeakSet();
+const directory = process.cwd(); // Tests may change it.
+const isStartedByTest = Boolean(process.env.DUNLIN_TEST_IN_FILE);
+const running = new Set(); // Tests of node:test that have begun, and have had no subtest yet.
+let hasNodeFailure = false;
 
 /** @param {string} title dunlin-sim knows it without control characters, and by 299 bytes. */
 function shorten(title) {
@@ -147,6 +151,43 @@ function followAva(runner) {
   };
 }
 
+/**
+ * Reporters get these events later, and in another process. A suite is no test, but can fail.
+ * @param {EventEmitter} stream The TestsStream of node:test.
+ */
+function followNode(stream) {
+  if (isStartedByTest) return;
+  const names = new Map();
+  const suites = new Set(); // The event of a dequeued test can have the type of its parent.
+  let isIgnored;
+  stream.on("test:enqueue", ({ testId, parentId, nesting, name, type, file = "", line }) => {
+    // The process that starts the files has a test for each, and only repeats their events.
+    isIgnored ??= testId === undefined || (line === 1 && basename(name) === basename(file));
+    const parent = nesting > 0 ? names.get(parentId) : relative(directory, file);
+    names.set(testId, `${parent} › ${name}`);
+    if (type === "suite") suites.add(testId);
+  });
+  stream.on("test:dequeue", ({ testId, parentId }) => {
+    if (isIgnored) return;
+    if (running.delete(parentId)) tell("parent");
+    if (suites.has(testId)) return;
+    running.add(testId);
+    tell(`begin ${names.get(testId)}`);
+  });
+  stream.on("test:complete", ({ testId, name, details, skip, todo, expectFailure }) => {
+    if (isIgnored) return;
+    const { passed, error, type } = details;
+    const title = names.get(testId) ?? name;
+    const isExcused =
+      skip !== undefined || todo !== undefined || (passed && expectFailure !== undefined);
+    const hasOwnFailure = !passed && error?.failureType !== "subtestsFailed";
+    if (type === "suite" && !isExcused && !hasOwnFailure) return;
+    if (!running.delete(testId)) tell(`begin ${title}`);
+    hasNodeFailure ||= !passed && !isExcused;
+    tell(isExcused ? `skip ${title}` : passed ? "pass" : `fail ${error?.message ?? ""}`);
+  });
+}
+
 // AVA runs all tests at once unless it gets --serial. Its workers inherit the variable. Their
 // Runner is in an ES module and is handed to nobody, so it is caught as it sets a field.
 if (/\/(ava|ava\/entrypoints\/cli\.m?js)$/.test(process.argv[1])) {
@@ -166,10 +207,31 @@ if (/\/(ava|ava\/entrypoints\/cli\.m?js)$/.test(process.argv[1])) {
 
 // `node --test` runs each file in a process, and prints their results in order even if they overlap.
 // The processes that a test starts inherit both variables.
-if (process.env.NODE_TEST_CONTEXT && !process.env.DUNLIN_TEST_IN_FILE) {
+if (process.env.NODE_TEST_CONTEXT && !isStartedByTest) {
   process.env.DUNLIN_TEST_IN_FILE = "1";
   tell("open");
-  process.on("exit", () => tell("close"));
+  process.on("exit", (code) => {
+    if (code !== 0 && !hasNodeFailure) {
+      if (running.size === 0) tell(`begin ${relative(directory, process.argv[1])}`);
+      tell(`fail its file exits with ${code}`);
+    }
+    tell("close");
+  });
+}
+
+// Only a process's first TestsStream counts. Later ones are for hooks, and for the tests that a
+// filter leaves out. With --test-isolation=none, the first is made before this file is loaded.
+const laterStreams = new WeakSet();
+let hasFirstStream = process.execArgv.includes("--test");
+if (hasFirstStream) {
+  const { prototype } = require("stream").Readable;
+  prototype.emit = function (event, ...rest) {
+    if (event === "test:enqueue" && !laterStreams.has(this)) {
+      Reflect.deleteProperty(prototype, "emit");
+      followNode(this);
+    }
+    return EventEmitter.prototype.emit.call(this, event, ...rest);
+  };
 }
 
 // Mocha 12 is an ES module, which Module.prototype.load never sees. Its Runner is an EventEmitter,
@@ -178,7 +240,11 @@ const init = EventEmitter.init;
 EventEmitter.init = function (...words) {
   if ("grepTotal" in this && this.constructor.name === "Runner")
     followMocha(this.constructor.prototype);
-  return init.apply(this, words);
+  init.apply(this, words);
+  if (this.constructor?.name !== "TestsStream") return;
+  if (hasFirstStream) laterStreams.add(this);
+  else followNode(this);
+  hasFirstStream = true;
 };
 
 const load = Module.prototype.load;

@@ -109,9 +109,10 @@ def pytest_runtest_logfinish(nodeid: str) -> None:
     reports = reports_of.pop(nodeid, [])
     crashes = [getattr(report.longrepr, "reprcrash", None) for report in reports
                if report.failed or report.outcome == "rerun"]
+    has_run = any(report.when == "call" for report in reports)
     if crashes:
         tell(f"fail {getattr(crashes[0], 'message', '')}")
     elif any(report.skipped and not hasattr(report, "context") for report in reports):
-        tell("skip")
+        tell(f"skip {nodeid}" if has_run else "skip")
     else:
-        tell("pass" if any(report.when == "call" for report in reports) else "fail")
+        tell("pass" if has_run else "fail")

@@ -107,6 +107,16 @@ class Runners(ProgramTest):
             self.assertIn("judged 3 of 3 tests", text)
             self.assertEqual("tests run in parallel" in text, workers == 2, text)
 
+    def test_pytest_gives_an_expected_failure_in_a_worker_no_pass(self):
+        for mark, code in (("xfail", 6), ("skip", 0)):
+            (self.directory / "test_a.py").write_text(f"""import os, pytest
+def test_a(): os.system('redis-cli SET a 1')
+@pytest.mark.{mark}
+def test_b(): assert os.system('redis-cli SET b 1')
+""")
+            self.sim("test", "--budget", "500", "--", sys.executable, "-m", "pytest", "-n2",
+                     code=code)
+
     def test_pytest_names_the_test_that_sends_and_the_one_that_a_shared_fixture_fails(self):
         source = """import os, pytest
 @pytest.fixture(scope="module")

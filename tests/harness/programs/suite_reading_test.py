@@ -4,6 +4,7 @@
     tests/harness/programs/suite_reading_test.py build/quick/bin/dunlin-sim Results
 """
 import re
+import subprocess
 import unittest
 
 from program_runs import shell
@@ -128,6 +129,82 @@ class A(unittest.TestCase):
         self.finds("""added=$(db SADD s x || db SADD s x); echo ok 1 a
             db SET b 1 && test $added = 1 || printf 'not '; echo ok 2 b""",
                    "SADD on s: an unanswered write is taken as not done", *TWINS)
+
+
+class NodeTests(SuiteTest):
+    """node:test is followed by a hook, so its reporter makes no difference."""
+
+    HEAD = """const {test, describe} = require("node:test"), {execSync} = require("child_process");
+        const sh = (line) => void execSync(line.replaceAll("db", "redis-cli"));
+        const save = () => sh("db SET a 1 || db SET a 1"), lock = () => sh("%s");
+        """ % LOCKS
+
+    def write(self, tests: str, name: str = "a") -> None:
+        (self.directory / f"{name}.test.js").write_text(self.HEAD + tests)
+
+    def test_a_test_whose_failure_is_excused_gives_no_pass(self) -> None:
+        for tests in ('test("a", {todo: true}, lock)',
+                      'test("a", {expectFailure: true}, () => { lock(); throw Error() })',
+                      'test("a", (t) => { save(); t.skip() })',
+                      'test("a", async (t) => { save(); await t.test("b"); t.skip() })',
+                      'test("a", (t) => t.test("b", {todo: true}, lock))'):
+            self.write(tests)
+            self.assertIn("from skipped tests", self.search(["node", "--test"], 6, *TWINS), tests)
+
+    def test_nor_does_it_without_a_link(self) -> None:
+        self.write('test("a", {todo: true}, lock)')
+        self.search(["node", "a.test.js"], 6, *TWINS, "--no-hooks")
+        for options, code in (("{todo: true}", 6), ("{skip: true}", 0)):
+            self.write(f"""describe("all", {{concurrency: true}}, () => {{
+                test("a", async () => {{ await new Promise(setImmediate); save() }});
+                test("b", {options}, lock) }})""")
+            self.assertIn("run in parallel", self.search(["node", "a.test.js"], code, *TWINS))
+
+    def test_suites_filters_and_isolation_keep_the_link(self) -> None:
+        self.write("""test.after(() => {}); test("left out", () => {}); describe("empty", () => {});
+            describe("all", () => { test("a", () => {}); test("b", lock) })""")
+        for isolation in ("process", "none"):
+            text = self.finds(["node", "--test", f"--test-isolation={isolation}",
+                               "--test-skip-pattern=left"], OWN_LOCK, *TWINS)
+            self.assertIn("The suite passes without faults", text)
+            self.assertIn("a.test.js › all › b", self.rerun_of(text))
+
+    def test_a_pipe_hides_no_failure(self) -> None:
+        for is_parallel in ("false", "true"):
+            self.write(f"""describe("all", {{concurrency: {is_parallel}}}, () => {{
+                test("a", () => new Promise(setImmediate)); test("b", lock) }})""")
+            self.assertIn("all › b" if is_parallel == "false" else "tests that overlap",
+                          self.finds("node --test --test-reporter=junit | cat", OWN_LOCK, *TWINS))
+
+    def test_a_test_of_another_suite_does_not_satisfy_a_rerun(self) -> None:
+        first = 'describe("profile", () => test("saves", save));'
+        self.write(first + 'describe("orders", () => test("saves", lock))')
+        rerun = self.rerun_of(self.finds(["node", "--test"], OWN_LOCK, *TWINS))
+        self.assertIn("a.test.js › orders › saves", rerun)
+        for second, code in (('test.skip("saves")', 6), ("{}", 6), ('test("saves", save)', 0)):
+            self.write(first + f'describe("orders", () => {second})')
+            self.sim(*rerun, code=code)
+
+
+class Reruns(SuiteTest):
+    def test_a_namesake_does_not_stand_in_for_a_test_that_is_gone(self) -> None:
+        tests = self.directory / "tests"
+        first = "db SET a 1 || db SET a 1; echo ok 1 saves"
+        tests.write_text(shell(f"{first}; {LOCKS} || printf 'not '; echo ok 2 saves")[-1])
+        rerun = self.rerun_of(self.finds(["bash", "tests"], OWN_LOCK, *TWINS))
+        for second, code in (("echo 'ok 2 saves # SKIP'", 6), ("", 6), ("echo ok 2 saves", 0)):
+            tests.write_text(shell(f"{first}; {second}")[-1])
+            self.sim(*rerun, code=code)
+
+    def test_a_rerun_has_the_same_arguments_when_it_is_wrapped(self) -> None:
+        name = "a test's name " * 9 + "ends"
+        program = shell(f'{TWICE}; echo "ok 1 {name}"\n  # {name}\n')
+        for options in ((), ("--pretty",)):
+            text = self.search(program, 1, *TWINS, *options)
+            command, = re.findall(r"(?s)\n +rerun +(.*)\n +known ", text)
+            words = subprocess.check_output(["sh", "-c", f"printf '%s\\0' {command}"], text=True)
+            self.assertEqual(words.split("\0")[-4:-1], program)
+            self.assertIn(name, words.split("\0"))
 
 
 class Pushes(SuiteTest):
