@@ -7,11 +7,13 @@
 #include "sim/base/event_queue.h"
 
 #include <inttypes.h>
+#include <math.h>
 #include <stdio.h>
 
 struct attempt {
     uint32_t probe, errors;
     struct node_set tried;
+    bool has_read; /* of a write that reads first */
 };
 
 /* A connection to one of the client's nodes. */
@@ -41,6 +43,10 @@ struct prober {
     LIST_OF(void *) places[SCENARIO_GROUPS_MAX]; /* each is a struct place */
     LIST_OF(uint8_t) groups;                     /* that have places */
     uint64_t oldest_stale[SCENARIO_GROUPS_MAX];
+    bool imitates;
+    struct prng commands;
+    struct workload workloads[SCENARIO_GROUPS_MAX];
+    double greatest_share; /* that reads or writes have in any group's mix */
 };
 
 static uint64_t now_of(const struct prober *prober) {
@@ -49,7 +55,65 @@ static uint64_t now_of(const struct prober *prober) {
 
 /* --- planning --------------------------------------------------------------------------------- */
 
+/* Walks are not probed. A group that sends nothing else is taken to read and write equally. */
+static double share_of_type(const struct workload *workload, enum request_type type) {
+    uint64_t all =
+        workload_weight_of(workload, REQUEST_READ) + workload_weight_of(workload, REQUEST_WRITE);
+    return all == 0 ? 0.5 : (double)workload_weight_of(workload, type) / (double)all;
+}
+
+void prober_imitate_clients(struct prober *prober) {
+    const struct scenario *scenario = run_scenario(prober->run);
+    prober->imitates = true;
+    world_stream(run_world(prober->run), 0, "commands of probes", &prober->commands);
+    for (uint32_t i = 0; i < prober->groups.count; i++) {
+        struct workload *workload = &prober->workloads[prober->groups.items[i]];
+        *workload = workload_of(scenario, &scenario->groups[prober->groups.items[i]]);
+        double reads = share_of_type(workload, REQUEST_READ);
+        prober->greatest_share = fmax(prober->greatest_share, fmax(reads, 1 - reads));
+    }
+}
+
+static enum client_action draw_action(struct prober *prober, const struct workload *workload,
+                                      enum request_type type) {
+    uint64_t all = workload_weight_of(workload, type);
+    uint64_t left = all == 0 ? 0 : prng_between(&prober->commands, 0, all - 1);
+    for (enum client_action action = 0; action < ACTION_COUNT; action++) {
+        uint32_t weight = request_type_of(action) == type ? workload->weights[action] : 0;
+        if (left < weight)
+            return action;
+        left -= weight;
+    }
+    return type == REQUEST_WRITE ? ACTION_SET : ACTION_GET;
+}
+
+/* False if the keyspace refuses the drawn command, although it may take the probe's. */
+static bool imitate(struct prober *prober, struct probe *probe) {
+    enum { PARTS = 1000000 };
+    const struct scenario *scenario = run_scenario(prober->run);
+    const struct client_group *group = &scenario->groups[probe->group];
+    const struct keyspace_config *keyspace = workload_keyspace_of(scenario, group);
+    const struct workload *workload = &prober->workloads[probe->group];
+    enum request_type type = probe->kind == PROBE_WRITE ? REQUEST_WRITE : REQUEST_READ;
+    enum client_action action = draw_action(prober, workload, type);
+    probe->demand = workload->demands[action];
+    probe->reads_first = workload->reads_first[action];
+    /* Another keyspace may refuse this group's commands. */
+    if (keyspace != workload_keyspace_of(scenario, &scenario->groups[probe->reader]))
+        probe->reader = probe->group;
+    if (probe->kind != PROBE_REREAD)
+        probe->is_beyond_mix = prng_below(&prober->commands, PARTS) >=
+                               PARTS * (share_of_type(workload, type) / prober->greatest_share);
+    return workload->weights[action] == 0 ||
+           workload_refusal_of(workload, action, keyspace).command == NULL;
+}
+
 static void add_probe(struct prober *prober, struct probe probe) {
+    if (prober->imitates && !imitate(prober, &probe)) {
+        probe.sent = probe.ended = probe.due;
+        *LIST_ADD(&prober->probes) = probe;
+        return;
+    }
     uint32_t drawn = prng_below(&prober->prng, prober->places[probe.group].count);
     struct place *place = prober->places[probe.group].items[drawn];
     probe.ended = UINT64_MAX;
@@ -109,18 +173,76 @@ static void take_answer(struct prober *prober, struct probe *probe, bool is_abse
 
 /* --- sending ---------------------------------------------------------------------------------- */
 
+struct probe_command {
+    struct bytes words[10];
+    char numbers[10][4];
+    uint32_t count;
+};
+
+static void add_word(struct probe_command *command, struct bytes word) {
+    command->words[command->count++] = word;
+}
+
+static void add_quorum(struct probe_command *command, const char *name, uint8_t number) {
+    char *digits = command->numbers[command->count];
+    if (number == 0)
+        return;
+    (void)snprintf(digits, sizeof command->numbers[0], "%u", number);
+    add_word(command, bytes_of_text(name));
+    add_word(command, bytes_of_text(digits));
+}
+
+static void spell_read(const struct client_group *group, enum demand demand, struct bytes key,
+                       struct probe_command *command) {
+    add_word(command, bytes_of_text(demand == DEMAND_OWN_QUORUM ? "DGET" : "GET"));
+    add_word(command, key);
+    if (demand == DEMAND_OWN_QUORUM) {
+        add_quorum(command, "R", group->r);
+        add_quorum(command, "PR", group->pr);
+    }
+}
+
+static void spell_write(const struct client_group *group, enum demand demand, struct bytes key,
+                        struct bytes value, struct probe_command *command) {
+    static const char *const NAMES[] = {[DEMAND_QUORUM] = "SET",
+                                        [DEMAND_OWN_QUORUM] = "DSET",
+                                        [DEMAND_OWNER] = "INCR",
+                                        [DEMAND_MAJORITY] = "SETNX"};
+    add_word(command, bytes_of_text(NAMES[demand]));
+    add_word(command, key);
+    if (demand == DEMAND_OWN_QUORUM)
+        add_word(command, bytes_of_text(""));
+    if (demand != DEMAND_OWNER)
+        add_word(command, value);
+    if (demand == DEMAND_OWN_QUORUM) {
+        add_quorum(command, "W", group->w);
+        add_quorum(command, "DW", group->dw);
+        add_quorum(command, "PW", group->pw);
+    }
+}
+
+/* GETEX counts as a read, and asks of the replicas what a write does. */
+static bool sends_write(const struct probe *probe, const struct attempt *attempt) {
+    if (probe->kind == PROBE_WRITE)
+        return attempt->has_read || !probe->reads_first;
+    return probe->kind == PROBE_READ && probe->demand >= DEMAND_OWNER;
+}
+
 static void send_probe(struct prober *prober, struct line *line, struct effects *effects) {
     struct probe *probe = &prober->probes.items[line->attempt.probe];
-    const struct client_group *group = &run_scenario(prober->run)->groups[probe->reader];
-    bool writes = probe->kind == PROBE_WRITE;
+    const struct client_group *groups = run_scenario(prober->run)->groups;
+    const struct client_group *sender = &groups[probe->group], *reader = &groups[probe->reader];
     struct buffer key = {0};
-    size_t size = prng_between(&prober->prng, group->value_size.low, group->value_size.high);
+    size_t size = prng_between(&prober->prng, reader->value_size.low, reader->value_size.high);
     void *value = memory_allocate_zeroed(size, 1);
-    append_format(&key, "%s@%" PRIu64 ".%u", group->key_prefix, prober->seed, probe->key);
-    const struct bytes words[] = {bytes_of_text(writes ? "SET" : "GET"), buffer_bytes(&key),
-                                  bytes_of(value, size)};
-    connection_select(&line->connection, group->database, effects);
-    connection_ask(&line->connection, words, writes ? 3 : 2, effects);
+    append_format(&key, "%s@%" PRIu64 ".%u", reader->key_prefix, prober->seed, probe->key);
+    struct probe_command command = {0};
+    if (sends_write(probe, &line->attempt))
+        spell_write(sender, probe->demand, buffer_bytes(&key), bytes_of(value, size), &command);
+    else
+        spell_read(sender, probe->demand, buffer_bytes(&key), &command);
+    connection_select(&line->connection, reader->database, effects);
+    connection_ask(&line->connection, command.words, command.count, effects);
     probe->sent = now_of(prober);
     memory_release(value);
     buffer_deinit(&key);
@@ -178,6 +300,23 @@ static void fail_attempt(struct place *place, struct line *line, bool is_error,
         place->prober->probes.items[line->attempt.probe].ended = now;
 }
 
+/* For an absent key, DGET answers with a context alone. */
+static void take_reply(struct place *place, struct line *line, struct bytes reply,
+                       struct effects *effects) {
+    struct probe *probe = &place->prober->probes.items[line->attempt.probe];
+    if (reply.data[0] == '-') {
+        fail_attempt(place, line, true, effects);
+    } else if (probe->kind == PROBE_WRITE && !sends_write(probe, &line->attempt)) {
+        line->attempt.has_read = true;
+        send_probe(place->prober, line, effects);
+    } else {
+        line->deadline = UINT64_MAX;
+        take_answer(place->prober, probe,
+                    bytes_start_with(reply, bytes_of_text("$-1")) ||
+                        bytes_start_with(reply, bytes_of_text("*1\r")));
+    }
+}
+
 static void hear(struct place *place, struct line *line, const struct event *event,
                  struct effects *effects) {
     enum connection_news news = connection_hear(&line->connection, event);
@@ -190,12 +329,7 @@ static void hear(struct place *place, struct line *line, const struct event *eve
         send_probe(place->prober, line, effects);
     } else if (news == CONNECTION_BYTES &&
                connection_next_reply(&line->connection, &reply) == REPLY_WHOLE) {
-        line->deadline = UINT64_MAX;
-        if (reply.data[0] == '-')
-            fail_attempt(place, line, true, effects);
-        else
-            take_answer(place->prober, &place->prober->probes.items[line->attempt.probe],
-                        bytes_start_with(reply, bytes_of_text("$-1")));
+        take_reply(place, line, reply, effects);
     }
 }
 

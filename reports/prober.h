@@ -1,5 +1,5 @@
-/* prober: clients of a report's own, so that its figures do not depend on the workload's keys, mix
- * or rate.
+/* prober: clients of a report's own, so that its figures do not depend on the workload's keys or
+ * rate.
  *
  *     place A    |-- SET of a new key --|
  *     place B                           |-- age --|-- GET --|      stale: the key is absent
@@ -19,6 +19,7 @@
 #define DUNLIN_REPORTS_PROBER_H
 
 #include "harness/run/run.h"
+#include "reports/workload.h"
 
 enum probe_kind {
     PROBE_WRITE,
@@ -36,6 +37,10 @@ struct probe {
     /* The sending group; the group that reads the key and gives its prefix. */
     uint8_t group, reader;
     enum probe_kind kind;
+    enum demand demand;
+    bool reads_first;
+    /* Its kind is rarer in the group's mix than among probes, so it counts only for that kind. */
+    bool is_beyond_mix;
     bool is_answered, is_stale;
 };
 
@@ -49,6 +54,9 @@ struct probes {
 
 struct prober *prober_create(struct run *run, uint64_t seed);
 void prober_destroy(struct prober *prober);
+/* Later probes are drawn from their group's mix, and not only GET and SET. One command stands for
+ * each enum demand: DGET and DSET with the group's quorums, INCR, and SETNX. */
+void prober_imitate_clients(struct prober *prober);
 /* Plans `count` probes at random times from `from` to `until`, or as many as probes_rate() allows
  * from now on. */
 void prober_plan(struct prober *prober, enum probe_kind kind, uint32_t count, uint64_t from,

@@ -309,6 +309,14 @@ static bool has_load(const struct scenario *scenario) {
     return false;
 }
 
+static bool changes_keyspaces(const struct scenario *scenario) {
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
+        if (scenario->faults[i].kind == FAULT_KEYSPACES)
+            return true;
+    }
+    return false;
+}
+
 static int report(const struct scenario *scenario, struct tradeoff_options *options) {
     struct tradeoff_setting settings[TRADEOFF_SETTINGS_MAX];
     uint32_t count = combine(scenario, options, settings);
@@ -319,6 +327,13 @@ static int report(const struct scenario *scenario, struct tradeoff_options *opti
         return options_refuse("no combination has R and W within N, and N within the cluster");
     if (!has_load(scenario))
         return options_refuse("the scenario has no workload to measure: give clients a mix");
+    if (scenario_has_old_program(scenario))
+        return options_refuse("the advice is for this release, and nodes with old_program would "
+                              "not run it as advised: leave out old_program and the faults "
+                              "upgrade and downgrade");
+    if (changes_keyspaces(scenario))
+        return options_refuse("the fault keyspaces would replace the setting that is measured: "
+                              "leave it out");
     struct tradeoff *tradeoff = tradeoff_create(scenario, settings, count);
     int code = answer(tradeoff, options);
     tradeoff_destroy(tradeoff);

@@ -456,6 +456,8 @@ bool scenario_has_conditional_writes(const struct scenario *scenario);
 const struct node_config *scenario_default_node(void);
 /* A key whose keyspace is not linearizable for the whole run can only be a string. */
 enum spelling scenario_spelling_of(const struct scenario *scenario, struct bytes key);
+enum spelling scenario_spelling_of_group(const struct scenario *scenario,
+                                         const struct client_group *group);
 bool scenario_is_always_linearizable(const struct scenario *scenario, struct bytes key);
 bool scenario_has_stored_keys(const struct scenario *scenario);
 /* When the group's last request is due at the latest. */

@@ -296,6 +296,15 @@ enum spelling scenario_spelling_of(const struct scenario *scenario, struct bytes
     return SPELLING_SCRIPTS;
 }
 
+enum spelling scenario_spelling_of_group(const struct scenario *scenario,
+                                       const struct client_group *group) {
+    struct buffer key = {0};
+    full_key_append((struct key_name){bytes_of_text(group->key_prefix), group->database}, &key);
+    enum spelling spelling = scenario_spelling_of(scenario, buffer_bytes(&key));
+    buffer_deinit(&key);
+    return spelling;
+}
+
 static void load_fixed_limits(struct loader *loader, const char *path,
                               const struct fixed_limits_file *from) {
     struct store_config *store = &loader->scenario->cluster.node.store;

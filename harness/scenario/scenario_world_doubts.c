@@ -127,20 +127,11 @@ static void doubt_keyspace(const struct scenario *scenario, const struct keyspac
                   keyspace->database != SCOPE_ALL_DATABASES ? " and database" : "");
 }
 
-static enum spelling spelling_of_group(const struct scenario *scenario,
-                                       const struct client_group *group) {
-    struct buffer key = {0};
-    full_key_append((struct key_name){bytes_of_text(group->key_prefix), group->database}, &key);
-    enum spelling spelling = scenario_spelling_of(scenario, buffer_bytes(&key));
-    buffer_deinit(&key);
-    return spelling;
-}
-
 static void doubt_spelling(const struct scenario *scenario, struct buffer *to) {
     for (uint32_t i = 0; i < scenario->group_count && !scenario->groups[i].audits; i++) {
         const struct client_group *group = &scenario->groups[i];
         if (group->program.words == NULL &&
-            spelling_of_group(scenario, group) != scenario->spelling)
+            scenario_spelling_of_group(scenario, group) != scenario->spelling)
             append_format(to,
                           "clients[%u]: uses strings, because DSET or the old program would meet "
                           "its hashes and sets: leave those out, or set linearizable: true\n",

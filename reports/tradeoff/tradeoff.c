@@ -120,6 +120,8 @@ static struct interval figure_of_clause(const struct tradeoff *tradeoff,
     if (clause->kind == CLAUSE_GUARANTEE)
         return interval_exactly(
             guarantees_nearness(row->guarantees, (enum guarantee)clause->index));
+    if (clause->kind == CLAUSE_COMMANDS)
+        return interval_exactly(row->refusal.command == NULL);
     struct interval figure = figure_of_samples(clause, index, row->sources[clause->trial]);
     bool is_promised = clause->kind == CLAUSE_OBJECTIVE &&
                        tradeoff->scenario->tradeoff.objectives[clause->index].is_of_freshness &&
@@ -179,7 +181,7 @@ static uint32_t runs_wanted(const struct tradeoff *tradeoff, const struct tradeo
     const struct tradeoff_answer *answer = &tradeoff->answer;
     uint32_t wanted = 0;
     for (enum keyspace_mode mode = 0; mode < MODES; mode++) {
-        if (first->as[mode] != NULL)
+        if (first->as[mode] != NULL && first->as[mode]->refusal.command == NULL)
             wanted = max_u32(
                 wanted, interval_runs_wanted(first->runs, excess_of(first->as[mode], first->runs)));
         if (answer->fits && !answer->is_certain && answer->rows[0] == first->as[mode])

@@ -24,6 +24,7 @@
 #include "reports/drafts.h"
 #include "reports/latencies.h"
 #include "reports/series.h"
+#include "reports/tradeoff/tradeoff_load.h"
 #include "reports/tradeoff/tradeoff_need.h"
 #include "reports/tradeoff/tradeoff_settings.h"
 
@@ -74,7 +75,8 @@ struct tradeoff_row {
     struct tradeoff_setting setting;
     enum keyspace_mode mode;
     struct keyspace_config keyspace; /* the subject with these */
-    uint32_t guarantees;
+    uint32_t guarantees; /* to the scenario's clients */
+    struct workload_refusal refusal;
     bool is_default;                /* the setting of a keyspace that is told nothing */
     bool is_in_use;                 /* by the subject */
     struct tradeoff_row *as[MODES]; /* the same setting in each mode; null: it cannot have that */

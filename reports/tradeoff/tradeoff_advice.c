@@ -28,7 +28,8 @@ static void append_clauses(const struct tradeoff *tradeoff, const struct tradeof
     for (uint32_t i = 0; i < tradeoff->need.count; i++) {
         const struct clause *clause = &tradeoff->need.items[i];
         enum clause_verdict verdict = tradeoff_verdict(tradeoff, row, i);
-        if (verdict < least || (clause->is_kept && verdict == VERDICT_MET))
+        bool is_unasked = clause->is_kept || clause->kind == CLAUSE_COMMANDS;
+        if (verdict < least || (is_unasked && verdict == VERDICT_MET))
             continue;
         begin_part(HEADINGS[verdict], to);
         buffer_append(to, buffer_bytes(&clause->text));
@@ -63,6 +64,17 @@ static void append_why(const struct tradeoff *tradeoff, const struct tradeoff_ro
         text_append(to, " A limit lies within the noise, so more seeds may change the answer.");
 }
 
+static void append_ruled_out(const struct tradeoff *tradeoff, struct buffer *to) {
+    struct buffer refusals = {0};
+    tradeoff_append_refusals(tradeoff, &refusals);
+    if (refusals.size > 0) {
+        begin_part("Ruled out", to);
+        buffer_append(to, buffer_bytes(&refusals));
+        text_append(to, "\n");
+    }
+    buffer_deinit(&refusals);
+}
+
 static void append_fitting(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
                            struct buffer *to) {
     text_append(to, row->is_in_use ? "Keep " : "Use ");
@@ -71,6 +83,7 @@ static void append_fitting(const struct tradeoff *tradeoff, const struct tradeof
     tradeoff_append_keyspace_name(&row->keyspace, to);
     text_append(to, ".\n");
     append_part("Why", append_why, tradeoff, row, to);
+    append_ruled_out(tradeoff, to);
     append_clauses(tradeoff, row, VERDICT_MET, to);
     append_part("Guaranteed", tradeoff_append_guarantees, tradeoff, row, to);
     append_part("Measured", tradeoff_append_measured, tradeoff, row, to);

@@ -8,7 +8,7 @@
  * @typedef {number[][]} Curve each point has x, value, low and high
  * @typedef {{answered: Figure, reads: Figure, writes: Figure, stale: Figure}} InFault
  * @typedef {{setting: string, name: string, n: number, r: number | string, w: number | string,
- *   mode: string, in_use: boolean, steps: string, guarantees: string[],
+ *   mode: string, in_use: boolean, steps: string, guarantees: string[], refuses: string | null,
  *   results: Result[], read_median_ms: Figure, write_median_ms: Figure, read_ms: Figure,
  *   write_ms: Figure, fresh_after_ms: Figure, bytes_per_request: number,
  *   during: Record<string, InFault>, beaten_by: string | null, costs: Figure[], guaranteed: string,
@@ -17,7 +17,7 @@
  *            during: Record<string, {answered: Curve, stale: Curve}>}}} Row
  * @typedef {{text: string, clients_on_both_sides: boolean, seconds: number,
  *   periods: {from: number, until: number}[]}} Fault
- * @typedef {{keyspace: string, minimise: string, percentile: number, settings: Row[],
+ * @typedef {{answer: {ruled_out: string}, keyspace: string, minimise: string, percentile: number, settings: Row[],
  *   need: {text: string, guarantee: string | null, at_most: boolean, bounds_node_down: boolean}[],
  *   faults: Record<string, Fault>,
  *   choices: {guarantees: Record<string, string>, node_down: number,

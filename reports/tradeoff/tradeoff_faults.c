@@ -137,13 +137,16 @@ static void count_answers(const struct run *run, const struct probes *probes,
         if (probe->kind == PROBE_REREAD || is_extra(probe))
             continue;
         bool counts = fault != NULL && had_time(fault, probe, needed);
+        if (counts)
+            tally_count(&answers->by_kind[probe->kind == PROBE_WRITE ? A_WRITE : A_READ],
+                        is_answered);
+        if (probe->is_beyond_mix)
+            continue;
         if (counts || probe->ended != UINT64_MAX)
             tally_count(&answers->answered_at[probe->due / step],
                         counts ? is_answered : probe->is_answered);
-        if (!counts)
-            continue;
-        tally_count(&answers->by_kind[probe->kind == PROBE_WRITE ? A_WRITE : A_READ], is_answered);
-        tally_count(&answers->answered, is_answered);
+        if (counts)
+            tally_count(&answers->answered, is_answered);
     }
     LIST_DEINIT(&periods);
 }
@@ -173,7 +176,8 @@ struct tally tradeoff_count_probes(const struct run *run, struct prober *prober,
         bool counts = probe->kind == PROBE_REREAD
                           ? is_reread_in(fault, probe, asked->fresh_after.nanoseconds)
                           : fault != NULL && !is_extra(probe) && had_time(fault, probe, needed);
-        if (!counts || asked->is_of_freshness != (probe->kind == PROBE_REREAD))
+        if (!counts || asked->is_of_freshness != (probe->kind == PROBE_REREAD) ||
+            (probe->is_beyond_mix && asked->objective.requests == REQUEST_TYPES))
             continue;
         bool is_good = is_answered_in(fault, probe) && !probe->is_stale;
         objective_count(&windows, &asked->objective, &run_scenario(run)->groups[probe->group],

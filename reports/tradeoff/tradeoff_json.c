@@ -127,6 +127,8 @@ static json_t *json_of_setting(const struct tradeoff *tradeoff, const struct tra
         {"config", json_of_words(tradeoff_append_config, tradeoff, row)},
         {"command", json_of_words(tradeoff_append_command, tradeoff, row)},
         {"guarantees", json_of_guarantees(row->guarantees)},
+        {"refuses",
+         row->refusal.command == NULL ? json_null() : json_of_text(row->refusal.command)},
         {"results", json_of_results(tradeoff, row)});
 }
 
@@ -171,12 +173,14 @@ static void add_for_page(const struct tradeoff *tradeoff, const struct tradeoff_
 static json_t *json_of_answer(const struct tradeoff *tradeoff) {
     const struct tradeoff_answer *answer = &tradeoff->answer;
     json_t *nearest = json_array();
+    struct buffer refusals = {0};
+    tradeoff_append_refusals(tradeoff, &refusals);
     for (uint32_t i = 0; !answer->fits && i < answer->count; i++)
         json_add(nearest, json_of_setting(tradeoff, answer->rows[i]));
     return JSON_OBJECT_OF(
         {"fits", json_boolean(answer->fits)}, {"certain", json_boolean(answer->is_certain)},
         {"choice", answer->fits ? json_of_setting(tradeoff, answer->rows[0]) : json_null()},
-        {"nearest", nearest});
+        {"nearest", nearest}, {"ruled_out", json_of_buffer(&refusals)});
 }
 
 static json_t *json_of_need(const struct need *need) {

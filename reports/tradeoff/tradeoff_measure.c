@@ -53,11 +53,16 @@ static void fit_probes(struct scenario *scenario, uint32_t probes) {
     scenario->duration.nanoseconds = max_u64(load.low + needed + oldest, load.high);
 }
 
-/* A linearizable key takes no context. */
-static void write_plainly(struct client_group *group) {
-    group->mix[ACTION_SET] += group->mix[ACTION_PUT] + group->mix[ACTION_MERGE];
-    group->mix[ACTION_REMOVE] += group->mix[ACTION_DELETE];
-    group->mix[ACTION_PUT] = group->mix[ACTION_MERGE] = group->mix[ACTION_DELETE] = 0;
+/* Another keyspace keeps its own setting if the row's would refuse its clients' commands. */
+static void set_keyspaces(const struct scenario *scenario, const struct tradeoff_row *row,
+                          struct keyspace_config *keyspaces) {
+    for (uint32_t i = 0; i < scenario->cluster.node.keyspace_count; i++) {
+        const struct keyspace_config *own = &scenario->cluster.keyspaces[i];
+        (void)tradeoff_setting_apply(&row->setting, row->mode, scenario, &keyspaces[i]);
+        if (own != tradeoff_subject(scenario) &&
+            load_refusal_of(scenario, own, &keyspaces[i]).command != NULL)
+            keyspaces[i] = *own;
+    }
 }
 
 /* The clients count the objectives of a trial without probes, in the order of its clauses. */
@@ -79,7 +84,6 @@ static void set_expectations(const struct tradeoff *tradeoff, uint32_t trial,
 
 /* The scenario with this setting for every key, and its keys renamed for the seed. */
 static struct scenario *copy_for(struct tradeoff *tradeoff, struct piece *piece) {
-    const struct tradeoff_row *row = piece->row;
     struct buffer *prefixes = &piece->prefixes;
     struct scenario *copy = malloc(sizeof *copy);
     size_t at[SCENARIO_GROUPS_MAX];
@@ -92,14 +96,9 @@ static struct scenario *copy_for(struct tradeoff *tradeoff, struct piece *piece)
         topology_stage(&tradeoff->faults[piece->trial], copy);
     if (piece->trial == TRIAL_STALENESS)
         fit_probes(copy, count_probes(piece));
-    for (uint32_t i = 0; i < copy->cluster.node.keyspace_count; i++)
-        (void)tradeoff_setting_apply(&row->setting, row->mode, tradeoff->scenario,
-                                     &copy->cluster.keyspaces[i]);
+    set_keyspaces(tradeoff->scenario, piece->row, copy->cluster.keyspaces);
     for (uint32_t i = 0; i < copy->group_count; i++) {
         struct client_group *group = &copy->groups[i];
-        group->r = group->w = group->dw = group->pr = group->pw = 0;
-        if (row->mode == MODE_LINEARIZABLE)
-            write_plainly(group);
         at[i] = prefixes->size;
         append_format(prefixes, "%s%llu.%c", group->key_prefix, (unsigned long long)piece->seed, 0);
     }
@@ -239,6 +238,7 @@ static void probe(const struct tradeoff *tradeoff, struct piece *piece, struct c
     struct run *run = run_create(piece->scenario, piece->seed);
     struct prober *prober = prober_create(run, piece->seed);
     const struct probes *probes = prober_probes(prober);
+    prober_imitate_clients(prober);
     if (piece->trial == TRIAL_STALENESS)
         probe_staleness(piece, run, prober);
     else

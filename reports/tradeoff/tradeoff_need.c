@@ -3,6 +3,7 @@
 #include "engine/base/text.h"
 #include "harness/judge/record/objectives.h"
 #include "harness/judge/truth/keyspace_guarantees.h"
+#include "reports/tradeoff/tradeoff_load.h"
 #include "reports/tradeoff/tradeoff_settings.h"
 #include "server/text/quoting.h"
 
@@ -16,8 +17,6 @@ const char *const COST_TEXTS[] = {COSTS(ROW_TEXT)};
 static const uint32_t OF_DATACENTRES =
     GUARANTEE_BIT(FRESH_LOCAL_READS) | GUARANTEE_BIT(LOCAL_OVERLAP) |
     GUARANTEE_BIT(MONOTONIC_LOCAL_READS) | GUARANTEE_BIT(SURVIVES_DATACENTRE_LOSS);
-static const uint32_t OF_FRESHNESS = GUARANTEE_BIT(FRESH_READS) | GUARANTEE_BIT(FRESH_LOCAL_READS) |
-                                     GUARANTEE_BIT(OVERLAP) | GUARANTEE_BIT(LOCAL_OVERLAP);
 
 uint32_t need_relevant_guarantees(const struct scenario *scenario,
                                   const struct fitted_fault *faults) {
@@ -68,9 +67,11 @@ static uint32_t guarantees_asked(const struct scenario *scenario) {
 /* The advice gives up no guarantee unasked. A file that bounds staleness has said what it needs of
  * reads. */
 static uint32_t guarantees_kept(const struct scenario *scenario) {
-    uint32_t kept = keyspace_guarantees(&scenario->cluster, tradeoff_subject(scenario));
+    uint32_t kept = load_guarantees_of(scenario, tradeoff_subject(scenario)).given;
     for (uint32_t i = 0; i < scenario->tradeoff.objective_count; i++)
-        kept &= scenario->tradeoff.objectives[i].is_of_freshness ? ~OF_FRESHNESS : ~0U;
+        kept &= scenario->tradeoff.objectives[i].is_of_freshness
+                    ? ~(uint32_t)GUARANTEES_OF_FRESHNESS
+                    : ~0U;
     return scenario->tradeoff.lists_guarantees ? 0 : kept;
 }
 
@@ -136,7 +137,8 @@ static void add_bound(const struct figure_limit *bound, uint32_t index, bool is_
                   limit);
 }
 
-struct need need_of(const struct scenario *scenario, const struct fitted_fault *faults) {
+struct need need_of(const struct scenario *scenario, const struct fitted_fault *faults,
+                    bool any_refuses) {
     const struct scenario_expectations *expect = &scenario->expect;
     struct need need = {0};
     add_guarantees(scenario, faults, &need);
@@ -152,6 +154,9 @@ struct need need_of(const struct scenario *scenario, const struct fitted_fault *
         if (expect->limits[i].has_most)
             add_bound(&expect->limits[i], i, true, &need);
     }
+    if (any_refuses)
+        text_append(&add_clause(&need, CLAUSE_COMMANDS, 0, TRIALS, 1)->text,
+                    "the keyspace accepts the clients' commands");
     return need;
 }
 

@@ -3,8 +3,9 @@
  *     tradeoff.guarantees      or else those that the clients' keyspace gives now
  *     tradeoff.objectives      without faults, or during one of tradeoff_topology.h
  *     expect                   objectives and bounds, in the scenario as it is written
+ *     clients                  the keyspace accepts their commands
  *
- *     struct need need = need_of(scenario, faults);
+ *     struct need need = need_of(scenario, faults, any_refuses);
  *     if (clause_verdict(&need.items[0], figure) == VERDICT_MISSED) ...
  *     need_deinit(&need);
  */
@@ -17,8 +18,14 @@
 /* What a run is for: one of enum during, or one of these. */
 enum { TRIAL_STALENESS = DURING_COUNT, TRIAL_AS_WRITTEN, TRIALS };
 
-enum clause_kind { CLAUSE_GUARANTEE, CLAUSE_OBJECTIVE, CLAUSE_EXPECTED, CLAUSE_BOUND };
-enum { CLAUSES_MAX = GUARANTEE_COUNT + 2 * SCENARIO_OBJECTIVES_MAX + 2 * SCENARIO_LIMITS_MAX };
+enum clause_kind {
+    CLAUSE_GUARANTEE,
+    CLAUSE_OBJECTIVE,
+    CLAUSE_EXPECTED,
+    CLAUSE_BOUND,
+    CLAUSE_COMMANDS
+};
+enum { CLAUSES_MAX = GUARANTEE_COUNT + 2 * SCENARIO_OBJECTIVES_MAX + 2 * SCENARIO_LIMITS_MAX + 1 };
 
 struct clause {
     enum clause_kind kind;
@@ -46,7 +53,9 @@ enum clause_verdict {
 };
 extern const char *const VERDICT_WORDS[], *const GUARANTEE_SENTENCES[], *const COST_TEXTS[];
 
-struct need need_of(const struct scenario *scenario, const struct fitted_fault *faults);
+/* `any_refuses`: some setting refuses a command of the clients. */
+struct need need_of(const struct scenario *scenario, const struct fitted_fault *faults,
+                    bool any_refuses);
 void need_deinit(struct need *need);
 /* The guarantees that are worth naming. With one data centre, those about data centres are not. */
 uint32_t need_relevant_guarantees(const struct scenario *scenario,

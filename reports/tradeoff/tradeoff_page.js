@@ -7,7 +7,7 @@ const controls = () => [.../** @type {NodeListOf<HTMLInputElement>} */ (byId("ne
 // --- the answer
 
 /** @param {string} heading @param {string} text */
-const entry = (heading, text) => [html("dt", {class: heading.toLowerCase()}, heading), html("dd", {}, text)];
+const entry = (heading, text) => [html("dt", {class: heading.toLowerCase().replace(" ", "-")}, heading), html("dd", {}, text)];
 
 /** @param {Clause[]} clauses @param {Row} row */
 const clauseEntries = (clauses, row) =>
@@ -39,9 +39,11 @@ function answerView(view) {
         html("dl", {}, ...clauseEntries(need.filter(clause => !reaches(clause, near)), near),
           ...entry("Guaranteed", near.guaranteed))])];
   const measured = need.filter(clause => clause.resultOf(row).text);
+  const {ruled_out} = view.data.answer;
   return [
     html("h2", {}, row.in_use ? "Keep " : "Use ", html("b", {}, row.setting), ` for keyspace ${view.data.keyspace}`),
-    html("dl", {}, ...entry("Why", whyText(view, row)), ...clauseEntries(measured, row),
+    html("dl", {}, ...entry("Why", whyText(view, row)),
+      ...(ruled_out && !row.refuses ? entry("Ruled out", ruled_out) : []), ...clauseEntries(measured, row),
       ...entry("Guaranteed", row.guaranteed), ...entry("Measured", row.measured), ...entry("Cost", row.cost)),
     html("pre", {}, row.steps),
   ];

@@ -4,15 +4,6 @@
 
 #include <stdlib.h>
 
-static bool has_fallbacks(const struct scenario_cluster *cluster,
-                          const struct keyspace_config *keyspace) {
-    uint32_t nodes = 0;
-    for (uint32_t i = 0; i < cluster->node_count; i++)
-        nodes +=
-            cluster->nodes[i].only_coordinates || keyspace_may_use(keyspace, &cluster->nodes[i]);
-    return nodes > keyspace->n;
-}
-
 static bool needs_trial(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
                         uint32_t trial) {
     const struct scenario_expectations *expect = &tradeoff->scenario->expect;
@@ -26,7 +17,7 @@ static bool needs_trial(const struct tradeoff *tradeoff, const struct tradeoff_r
 /* `sloppy` matters only in a fault, and only if there are nodes that can be fallbacks. */
 static void find_sources(const struct tradeoff *tradeoff, struct tradeoff_row *first,
                          struct tradeoff_row *row) {
-    bool can_differ = has_fallbacks(&tradeoff->scenario->cluster, &row->keyspace);
+    bool can_differ = keyspace_has_spare_nodes(&tradeoff->scenario->cluster, &row->keyspace);
     for (uint32_t trial = 0; trial < TRIALS; trial++) {
         bool is_calm = trial == DURING_NO_FAULT || trial == TRIAL_STALENESS;
         if (needs_trial(tradeoff, row, trial))
@@ -43,7 +34,8 @@ static struct tradeoff_row *add_row(struct tradeoff *tradeoff,
         .setting = *setting, .mode = mode, .keyspace = *tradeoff_subject(scenario)};
     if (!tradeoff_setting_apply(setting, mode, scenario, &row.keyspace))
         return NULL;
-    row.guarantees = keyspace_guarantees(&scenario->cluster, &row.keyspace);
+    row.guarantees = load_guarantees_of(scenario, &row.keyspace).given;
+    row.refusal = load_refusal_of(scenario, tradeoff_subject(scenario), &row.keyspace);
     row.is_default = tradeoff_setting_equal(
         setting, &(struct tradeoff_setting){
                      .n = usual.n, .r = usual.r, .w = usual.w, .dw_is_w = usual.dw_is_w});
@@ -73,7 +65,6 @@ struct tradeoff *tradeoff_create(const struct scenario *scenario,
                                   .setting_count = count};
     CHECK(tradeoff->rows != NULL);
     topology_fit(scenario, tradeoff->faults);
-    tradeoff->need = need_of(scenario, tradeoff->faults);
     for (uint32_t i = 0; i < count; i++) {
         struct tradeoff_row *first = add_row(tradeoff, &settings[i], own);
         CHECK(first != NULL);
@@ -83,6 +74,10 @@ struct tradeoff *tradeoff_create(const struct scenario *scenario,
         for (uint32_t i = 0; i < count && mode != own; i++)
             tradeoff->rows[i].as[mode] = add_row(tradeoff, &settings[i], mode);
     }
+    bool any_refuses = false;
+    for (uint32_t i = 0; i < tradeoff->count; i++)
+        any_refuses |= tradeoff->rows[i].refusal.command != NULL;
+    tradeoff->need = need_of(scenario, tradeoff->faults, any_refuses);
     for (uint32_t i = 0; i < count * MODES; i++) {
         struct tradeoff_row *first = &tradeoff->rows[i / MODES], *row = first->as[i % MODES];
         if (row == NULL)

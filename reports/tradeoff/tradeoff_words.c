@@ -85,7 +85,9 @@ void tradeoff_append_reached(const struct tradeoff *tradeoff, const struct trade
     const double numbers[] = {figure.value, figure.low, figure.high};
     static const char *const AFTER[] = {" (", " to ", ")"};
     size_t count = figure.low < figure.high ? 3 : 1;
-    if (asked->kind == CLAUSE_GUARANTEE)
+    if (asked->kind == CLAUSE_COMMANDS && row->refusal.command != NULL)
+        append_format(to, "%s refuses their %s", row->refusal.by, row->refusal.command);
+    if (asked->trial == TRIALS)
         return;
     if (!interval_is_known(figure)) {
         text_append(to, "too few samples");
@@ -104,6 +106,22 @@ void tradeoff_append_reached(const struct tradeoff *tradeoff, const struct trade
 
 static void append_sentence(const char *sentence, size_t from, struct buffer *to) {
     append_format(to, "%s%c%s.", to->size > from ? " " : "", toupper(sentence[0]), sentence + 1);
+}
+
+/* Why these clients get more or less than the setting alone suggests. */
+static void append_conditions(const struct scenario *scenario, const struct tradeoff_row *row,
+                              uint32_t relevant, size_t from, struct buffer *to) {
+    struct load_guarantees guarantees = load_guarantees_of(scenario, &row->keyspace);
+    if ((guarantees.lost_by_request & relevant) != 0)
+        append_sentence("the clients get less than the keyspace guarantees, because they ask for "
+                        "quorums of their own (request)",
+                        from, to);
+    if (guarantees.lost_by_conditionals != 0)
+        append_sentence("with W=local, a local read can miss the clients' conditional writes", from,
+                        to);
+    if (row->keyspace.sloppy && (row->guarantees & GUARANTEE_BIT(FRESH_LOCAL_READS)) != 0)
+        append_sentence("with more nodes than replicas, fresh reads would need sloppy: false", from,
+                        to);
 }
 
 void tradeoff_append_guarantees(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
@@ -126,6 +144,25 @@ void tradeoff_append_guarantees(const struct tradeoff *tradeoff, const struct tr
         if (RISKS[i] != NULL && ((relevant & ~row->guarantees) >> i & 1) != 0)
             append_sentence(
                 is_local ? "reads can miss the writes of another data centre" : RISKS[i], from, to);
+    }
+    append_conditions(tradeoff->scenario, row, relevant, from, to);
+}
+
+static bool is_first_with_refusal(const struct tradeoff *tradeoff, const struct tradeoff_row *row) {
+    for (const struct tradeoff_row *other = tradeoff->rows; other < row; other++) {
+        if (other->refusal.command != NULL && strcmp(other->refusal.by, row->refusal.by) == 0)
+            return false;
+    }
+    return true;
+}
+
+void tradeoff_append_refusals(const struct tradeoff *tradeoff, struct buffer *to) {
+    size_t from = to->size;
+    for (const struct tradeoff_row *row = tradeoff->rows; row < tradeoff->rows + tradeoff->count;
+         row++) {
+        if (row->refusal.command != NULL && is_first_with_refusal(tradeoff, row))
+            append_format(to, "%s%s refuses the clients' %s", to->size > from ? "; " : "",
+                          row->refusal.by, row->refusal.command);
     }
 }
 

@@ -24,6 +24,8 @@ void tradeoff_append_full_name(const struct tradeoff *tradeoff, const struct tra
 /* What holds whatever the measurements say, and what can go wrong. */
 void tradeoff_append_guarantees(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
                                 struct buffer *to);
+/* Why settings are ruled out: "linearizable: true refuses the clients' DSET"; or nothing. */
+void tradeoff_append_refusals(const struct tradeoff *tradeoff, struct buffer *to);
 /* Latency and staleness without faults, and then a sentence for each fault. */
 void tradeoff_append_measured(const struct tradeoff *tradeoff, const struct tradeoff_row *row,
                               struct buffer *to);

@@ -76,6 +76,11 @@ def draw_workload(draw: random.Random) -> dict[str, Any]:
                                 {"read": 1, "put": 1}])}
 
 
+def quorum_to_write(workload: dict[str, Any], r: int, w: int) -> int:
+    """A client sends no `put` after its read has failed."""
+    return max(r, w) if "put" in workload["mix"] else w
+
+
 class Regions:
     """A replica in each. A message takes the distance, and an exponential time more."""
 
@@ -128,9 +133,10 @@ def regions(draw: random.Random) -> Iterator[Figure]:
     world = Regions(draw)
     n, cut_off = len(world.all), draw.choice(world.all)
     r, w = draw.choice([(1, 1), (1, 1), (1, 2), (1, 2), (n, 1), (n - 1, 2)])
+    scenario, workload = world.scenario(), draw_workload(draw)
     tables = simulate(draw, {
-        **world.scenario(), "duration": "12s",
-        "clients": [{"nodes": [f"n{i + 1}" for i in world.homes], **draw_workload(draw)}],
+        **scenario, "duration": "12s",
+        "clients": [{"nodes": [f"n{i + 1}" for i in world.homes], **workload}],
         "faults": [{"at": "3s", "for": f"{draw.randint(2, 8)}s", "kind": "partition",
                     "groups": [f"datacentre:d{cut_off}", "rest"]}]}, 4,
                       f"tradeoff --n {n} --r {r} --w {w}")
@@ -144,18 +150,20 @@ def regions(draw: random.Random) -> Iterator[Figure]:
     yield figure("PBS", row, "fresh_after_ms",
                  0 if r + w > n else quantile(lambda age: 1 - world.stale_share(w, age), 0.999))
     yield figure("combinatorics", row, "strict_reads", world.share_with_quorum(r, cut_off))
-    yield figure("combinatorics", row, "strict_writes", world.share_with_quorum(w, cut_off))
+    yield figure("combinatorics", row, "strict_writes",
+                 world.share_with_quorum(quorum_to_write(workload, r, w), cut_off))
 
 
 def crashes(draw: random.Random) -> Iterator[Figure]:
     nodes, down = draw.randint(5, 8), draw.randint(2, 3)
     r, w = draw.choice([(2, 1), (3, 1), (1, 2), (2, 3)])
+    workload = draw_workload(draw)
     row = simulate(draw, {
         "duration": "8s", "cluster": {"nodes": nodes, "partitions": 256, "vnodes": 256},
-        "clients": [draw_workload(draw)],
+        "clients": [workload],
         "faults": [{"at": "2s", "for": f"{draw.randint(2, 6)}s", "kind": "crash",
                     "nodes": f"random:{down}"}]}, 4, f"tradeoff --r {r} --w {w}")["settings"][0]
-    for name, quorum in ("strict_reads", r), ("strict_writes", w):
+    for name, quorum in ("strict_reads", r), ("strict_writes", quorum_to_write(workload, r, w)):
         ways = sum(math.comb(nodes - down, up) * math.comb(down, 3 - up) for up in range(quorum, 4))
         yield figure("combinatorics", row, name, ways / math.comb(nodes, 3))
 

@@ -9,6 +9,20 @@ bool keyspace_may_use(const struct keyspace_config *keyspace, const struct scena
             centres_n(&keyspace->centres, bytes_of_text(node->datacentre)) > 0);
 }
 
+bool keyspace_has_spare_nodes(const struct scenario_cluster *cluster,
+                              const struct keyspace_config *keyspace) {
+    uint32_t nodes = 0;
+    bool has_spare = false;
+    for (uint32_t i = 0; i < cluster->node_count && !has_spare; i++) {
+        const struct scenario_node *node = &cluster->nodes[i];
+        uint32_t near = centres_n(&keyspace->centres, bytes_of_text(node->datacentre));
+        nodes += node->only_coordinates || keyspace_may_use(keyspace, node);
+        has_spare = nodes > keyspace->n ||
+                    (near > 0 && node_set_count(quorum_rule_centre(cluster, i)) > near);
+    }
+    return has_spare;
+}
+
 /* The replicas of a key that has as many as it can in the data centre of `first`. Under a plain n,
  * placement gives every data centre one replica before any gets a second. */
 static struct node_set replicas_near(const struct scenario_cluster *cluster,
@@ -60,9 +74,10 @@ uint32_t keyspace_guarantees(const struct scenario_cluster *cluster,
                              const struct keyspace_config *keyspace) {
     bool meet = keyspace_quorums_meet(keyspace, false);
     bool meet_locally = keyspace_quorums_meet(keyspace, true);
+    bool has_fallbacks = keyspace->sloppy && keyspace_has_spare_nodes(cluster, keyspace);
     const bool holds[GUARANTEE_COUNT] = {
-        [GUARANTEE_FRESH_READS] = meet && !keyspace->sloppy,
-        [GUARANTEE_FRESH_LOCAL_READS] = meet_locally && !keyspace->sloppy,
+        [GUARANTEE_FRESH_READS] = meet && !has_fallbacks,
+        [GUARANTEE_FRESH_LOCAL_READS] = meet_locally && !has_fallbacks,
         [GUARANTEE_OVERLAP] = meet,
         [GUARANTEE_LOCAL_OVERLAP] = meet_locally,
         [GUARANTEE_MONOTONIC_LOCAL_READS] = meet_locally && keyspace_keeps_reads(keyspace),

@@ -1,9 +1,11 @@
 /* Guarantees, fitted faults and the choice of a setting. Figures are given here, not measured. */
 #include "engine/base/text.h"
+#include "harness/judge/record/objectives.h"
 #include "harness/judge/truth/keyspace_guarantees.h"
 #include "harness/run/run.h"
 #include "harness/scenario/quorum_word.h"
 #include "harness/scenario/scenario_source.h"
+#include "harness/scenario/scenario_words.h"
 #include "reports/tradeoff/tradeoff_files.h"
 #include "reports/tradeoff/tradeoff_words.h"
 #include "server/text/quoting.h"
@@ -71,6 +73,83 @@ static void a_keyspace_guarantees_what_the_manual_says(void **state) {
     }
 }
 
+#define LOAD(words) "\nclients: [{rate: 10, " words "}]\n"
+#define SITES(keyspace)                                                                            \
+    "cluster: {nodes: 6, keyspace: {n: {us: 3, eu: 3}, " keyspace "},\n"                           \
+    "  node_settings: [{nodes: n1..n3, datacentre: us}, {nodes: n4..n6, datacentre: eu}]}"
+
+static void a_guarantee_holds_for_these_clients_on_this_cluster(void **state) {
+    (void)state;
+    static const struct {
+        const char *text;
+        enum guarantee guarantee;
+        bool holds;
+    } CASES[] = {
+        {"cluster: {nodes: 3}\n" CLIENTS, GUARANTEE_FRESH_READS, true},
+        {"cluster: {nodes: 4}\n" CLIENTS, GUARANTEE_FRESH_READS, false},
+        {LOAD("request: {r: 1}"), GUARANTEE_FRESH_READS, false},
+        {LOAD("request: {r: 1}, mix: {get: 1, set: 1}"), GUARANTEE_FRESH_READS, true},
+        {"cluster: {keyspace: {w: 3}}" LOAD("request: {r: 1}"), GUARANTEE_FRESH_READS, true},
+        {LOAD("request: {w: 1}"), GUARANTEE_SURVIVES_DISK_LOSS, false},
+        {"cluster: {keyspace: {strict: true, w: 3}}" LOAD("request: {r: 1}"),
+         GUARANTEE_LINEARIZABLE, false},
+        {SITES("r: local, w: local") LOAD("mix: {get: 1, incr: 1}"), GUARANTEE_FRESH_LOCAL_READS,
+         true},
+        {SITES("r: local, w: local") LOAD("mix: {get: 1, setnx: 1}"), GUARANTEE_LOCAL_OVERLAP,
+         false},
+        {SITES("r: local, w: local") LOAD("mix: {get: 1, set: 1}") "spelling: hashes",
+         GUARANTEE_FRESH_LOCAL_READS, false},
+        {SITES("r: local, w: each") LOAD("mix: {get: 1, setnx: 1}"), GUARANTEE_FRESH_READS, true}};
+    for (size_t i = 0; i < sizeof CASES / sizeof CASES[0]; i++) {
+        struct scenario *scenario = load(CASES[i].text);
+        uint32_t given = load_guarantees_of(scenario, tradeoff_subject(scenario)).given;
+        if ((given >> CASES[i].guarantee & 1) != CASES[i].holds)
+            fail_msg("%s guarantees %#x", CASES[i].text, given);
+        scenario_destroy(scenario);
+    }
+}
+
+static void assert_refused_as_in_a_run(const char *keyspace, const char *spelling,
+                                       const char *action, const char *request) {
+    struct buffer text = {0}, problem = {0};
+    struct run_result result;
+    append_format(&text,
+                  "{name: refusal, duration: 200ms, spelling: %s, cluster: {keyspace: {%s}},\n"
+                  " clients: [{rate: 50, gaps: even, keys: 2, mix: {%s: 1}, request: {%s}}],\n"
+                  " expect: {objectives: [{at_least: 100%%}]}}",
+                  spelling, keyspace, action, request);
+    struct scenario *scenario = scenario_load_bytes(buffer_bytes(&text), "refusal.yaml", &problem);
+    assert_non_null(scenario);
+    const struct keyspace_config *own = tradeoff_subject(scenario);
+    struct run *run = run_create(scenario, 1);
+    run_execute(run, INSTANT_NEVER, &result);
+    struct objective_result answered = objective_worst(&run_history(run)->requests->objectives[0],
+                                                       &scenario->expect.objectives[0]);
+    assert_true(answered.due > 0);
+    if ((answered.good < answered.due) != (load_refusal_of(scenario, own, own).command != NULL))
+        fail_msg("the nodes decide otherwise: %.*s", (int)text.size, (const char *)text.data);
+    run_destroy(run);
+    scenario_destroy(scenario);
+    buffer_deinit(&text);
+    buffer_deinit(&problem);
+}
+
+static void a_command_counts_as_refused_exactly_if_the_nodes_refuse_it(void **state) {
+    (void)state;
+    static const char *const KEYSPACES[] = {"n: 3", "linearizable: true", "atomicity: refuse",
+                                            "strict: true, atomicity: best_effort"};
+    static const char *const SPELLINGS[] = {"commands", "scripts", "hashes", "sets", "sorted_sets"};
+    for (enum client_action action = 0; action < ACTION_COUNT; action++) {
+        for (size_t i = 0; i < sizeof KEYSPACES / sizeof KEYSPACES[0]; i++)
+            assert_refused_as_in_a_run(KEYSPACES[i], "commands", ACTION_WORDS[action], "");
+        for (size_t i = 0; i < sizeof SPELLINGS / sizeof SPELLINGS[0]; i++)
+            assert_refused_as_in_a_run("strict: true", SPELLINGS[i], ACTION_WORDS[action], "");
+    }
+    assert_refused_as_in_a_run("linearizable: true", "commands", "read", "r: 1");
+    assert_refused_as_in_a_run("linearizable: true", "commands", "read", "r: 3");
+    assert_refused_as_in_a_run("strict: true, survives_flush: true", "commands", "flush", "");
+}
+
 static void assert_faults(const char *text, const char *expected) {
     struct scenario *scenario = load(text);
     struct fitted_fault faults[DURING_COUNT];
@@ -118,7 +197,7 @@ static struct tradeoff *given_figures(struct scenario *scenario,
         row->writes[AT_500] = row->writes[tradeoff->lead] =
             interval_exactly(1e6 * (row->setting.w + 2 * (row->mode >= MODE_STRICT)));
         for (uint32_t i = 0; i < tradeoff->need.count; i++) {
-            if (tradeoff->need.items[i].kind != CLAUSE_GUARANTEE)
+            if (tradeoff->need.items[i].trial != TRIALS)
                 row->clauses.items[i] = interval_exactly(1);
         }
     }
@@ -159,6 +238,35 @@ static void the_answer_is_the_cheapest_setting_with_the_guarantees(void **state)
         if (row != tradeoff->rows[CASES[i].setting].as[CASES[i].mode] || !tradeoff->answer.fits)
             fail_msg("%s: R=%u W=%u in mode %d", CASES[i].text, row->setting.r, row->setting.w,
                      row->mode);
+        destroy(tradeoff);
+    }
+}
+
+static void a_setting_that_refuses_a_command_of_the_clients_is_never_advised(void **state) {
+    (void)state;
+    static const struct {
+        const char *text, *answer, *why;
+    } CASES[] = {{LOAD("mix: {get: 9, watch: 1}") "tradeoff: {guarantees: [none]}",
+                  "Use N=3 R=2 W=2, linearizable: true",
+                  "not linearizable refuses the clients' WATCH"},
+                 {LOAD("mix: {get: 9, setnx: 1}") "tradeoff: {guarantees: [linearizable]}",
+                  "Use N=3 R=2 W=2, linearizable: true", "best_effort refuses the clients' SET NX"},
+                 {LOAD("mix: {read: 1, put: 1}") "tradeoff: {guarantees: [linearizable_updates]}",
+                  "No measured setting", "linearizable: true refuses their DSET"},
+                 {"clients: [{mix: {set: 1}}, {key_prefix: 'cas:', mix: {watch: 1}}]\n"
+                  "cluster: {keyspaces: [{name: cas, prefix: 'cas:', linearizable: true}]}\n"
+                  "tradeoff: {guarantees: [none]}",
+                  "Use N=3 R=1 W=1, sloppy: true", ""}};
+    for (size_t i = 0; i < sizeof CASES / sizeof CASES[0]; i++) {
+        struct tradeoff *tradeoff = given_figures(load(CASES[i].text), SETTINGS, SETTINGS_COUNT);
+        struct buffer told = {0};
+        (void)choose(tradeoff);
+        tradeoff_append_answer(tradeoff, &told);
+        buffer_put_u8(&told, 0);
+        if (!bytes_start_with(buffer_bytes(&told), bytes_of_text(CASES[i].answer)) ||
+            strstr((const char *)told.data, CASES[i].why) == NULL)
+            fail_msg("%s: %s", CASES[i].text, (const char *)told.data);
+        buffer_deinit(&told);
         destroy(tradeoff);
     }
 }
@@ -215,7 +323,7 @@ static void answering_with_one_node_down_comes_first_unless_the_need_bounds_it(v
     }
 }
 
-/* Only W=each has fresh reads, and only W=local is quick enough. */
+/* Only W=each has fresh reads, and only W=local is quick enough. No node can be a fallback. */
 static void the_nearest_settings_miss_different_parts_and_keep_what_they_can(void **state) {
     (void)state;
     struct scenario *scenario = load(
@@ -230,8 +338,8 @@ static void the_nearest_settings_miss_different_parts_and_keep_what_they_can(voi
     struct tradeoff *tradeoff = given_figures(scenario, settings, 3);
     for (uint32_t i = 0; i < tradeoff->count; i++)
         tradeoff->rows[i].clauses.items[1] = interval_exactly(tradeoff->rows[i].setting.w == 2);
-    const struct tradeoff_row *local = tradeoff->rows[1].as[MODE_NOT_SLOPPY];
-    const struct tradeoff_row *each = tradeoff->rows[2].as[MODE_NOT_SLOPPY];
+    const struct tradeoff_row *local = tradeoff->rows[1].as[MODE_SLOPPY];
+    const struct tradeoff_row *each = tradeoff->rows[2].as[MODE_SLOPPY];
     assert_ptr_equal(choose(tradeoff), each);
     assert_false(tradeoff->answer.fits);
     assert_int_equal(tradeoff->answer.count, 2);
@@ -337,6 +445,9 @@ static void a_cache_that_needs_it_is_advised_to_keep_a_write_through_a_power_los
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_keyspace_guarantees_what_the_manual_says),
+        cmocka_unit_test(a_guarantee_holds_for_these_clients_on_this_cluster),
+        cmocka_unit_test(a_command_counts_as_refused_exactly_if_the_nodes_refuse_it),
+        cmocka_unit_test(a_setting_that_refuses_a_command_of_the_clients_is_never_advised),
         cmocka_unit_test(faults_fit_the_cluster_and_spare_a_tie_breaker),
         cmocka_unit_test(the_answer_is_the_cheapest_setting_with_the_guarantees),
         cmocka_unit_test(differences_within_the_noise_decide_nothing),

@@ -36,7 +36,8 @@ class Needs(SimulatorTest):
 
     def test_the_answer_comes_first_and_its_setting_passes_the_need_in_a_run(self):
         objective = "{requests: writes, within: 20ms, at_least: 90%}"
-        self.write(ONE_REGION + "tradeoff: {guarantees: [fresh_reads], minimise: read_latency,\n"
+        self.write(ONE_REGION + "cluster: {nodes: 4}\n"
+                   "tradeoff: {guarantees: [fresh_reads], minimise: read_latency,\n"
                    f"  objectives: [{objective}, {{during: node_down, at_least: 95%}}]}}\n")
         told, report = self.tradeoff("--r", "1,2", "--w", "2,3")
         choice = report["answer"]["choice"]
@@ -81,6 +82,51 @@ class Needs(SimulatorTest):
         self.assertEqual(during["answered"]["value"], 1)
         self.assertGreater(during["stale"]["low"], 0.2)
 
+    def answered(self, load, fault, *words):
+        """The shares of all requests, of reads and of writes, for the first setting."""
+        self.write(load)
+        during = self.tradeoff(*words)[1]["settings"][0]["during"][fault]
+        return [during[kind]["value"] for kind in ("answered", "reads", "writes")]
+
+    def test_conditional_writes_are_not_answered_without_a_majority(self):
+        for mix, spelling, share in (("setnx: 1", "commands", 0), ("get: 3, set: 1", "hashes", .75),
+                                     ("incr: 1", "commands", 1)):
+            load = TIE_BREAKER.replace("get: 1, set: 1", mix).replace("500", "50")
+            self.assertAlmostEqual(self.answered(load + f"spelling: {spelling}", "datacentre_down",
+                                                 "--r", "local", "--w", "local")[0],
+                                   share, delta=0.08, msg=mix)
+
+    def test_probes_need_the_quorums_that_the_clients_need(self):
+        for clients, shares in (("mix: {get: 1, set: 1}", [0, 1]), ("mix: {incr: 1}", [0, 0]),
+                                ("mix: {read: 1, put: 1}", [0, 0]),
+                                ("mix: {read: 1, put: 1}, request: {r: 1}", [1, 1]),
+                                ("mix: {read: 1, watch: 1}, request: {r: 1}", [1, 0])):
+            load = f"duration: 1s\nclients: [{{count: 3, rate: 100, {clients}}}]\n"
+            self.assertEqual(self.answered(load, "node_down", "--r", "3", "--w", "1")[1:], shares,
+                             clients)
+
+    def test_clients_that_ask_for_a_smaller_quorum_get_stale_reads(self):
+        self.write("duration: 1s\nclients: [{count: 3, rate: 100, request: {r: 1}}]\n"
+                   "tradeoff: {guarantees: [fresh_reads]}\n")
+        told, report = self.tradeoff("--r", "2", "--w", "2")
+        self.assertFalse(report["answer"]["fits"])
+        self.assertIn("quorums of their own", told)
+        self.assertGreater(report["settings"][0]["during"]["partition"]["stale"]["low"], 0.1)
+
+    def test_a_cluster_that_would_not_run_the_advised_setting_is_refused(self):
+        for text, cause in (
+                ("cluster: {node_settings: [{nodes: n1, old_program: true}]}", "old_program"),
+                ("faults: [{at: 1s, kind: keyspaces, cluster: {keyspace: {w: 3}}}]",
+                 "the fault keyspaces")):
+            self.write(ONE_REGION + text)
+            self.assert_refused(cause)
+
+    def assert_refused(self, cause):
+        done = subprocess.run([SIM, "tradeoff", "s.yaml", "-o", "out"], cwd=self.folder,
+                              capture_output=True, text=True)
+        self.assertEqual(done.returncode, 2, cause)
+        self.assertIn(cause, done.stderr)
+
     def test_a_need_that_cannot_be_measured_is_refused(self):
         for need, cause in (("guarantees: [fresh]", "fresh_reads"),
                             ("guarantees: [none, overlap]", "none does not go with others"),
@@ -91,10 +137,7 @@ class Needs(SimulatorTest):
                             ("objectives: [{fresh_after: 1s, within: 1s, at_least: 9%}]",
                              "write two objectives")):
             self.write(ONE_REGION + f"tradeoff: {{{need}}}\n")
-            done = subprocess.run([SIM, "tradeoff", "s.yaml", "-o", "out"], cwd=self.folder,
-                                  capture_output=True, text=True)
-            self.assertEqual(done.returncode, 2, need)
-            self.assertIn(cause, done.stderr)
+            self.assert_refused(cause)
 
 
 if __name__ == "__main__":
