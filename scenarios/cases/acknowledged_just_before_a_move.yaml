@@ -3,9 +3,9 @@
 # proof: harness/judge/claims/claims_quorum.c
 # - && !asked.precedes_move
 name: acknowledged_just_before_a_move
+seed_offset: 70460
 duration: 1429ms
 converge_within: 214200ms
-seed_offset: 70406
 cluster:
   nodes: 3
   keyspace: {n: 3, r: 2, w: 2, dw: 2, pr: 0, pw: 0, sloppy: false, strict: true}

@@ -4,7 +4,7 @@
 # - found_dead_by(history, link->cut_at)
 # + 0
 name: cut_is_noticed_by_gossip
-seed_offset: 459505
+seed_offset: 459561
 duration: 9118890496ns
 converge_within: 354s
 cluster:

@@ -4,7 +4,7 @@
 # - request->round.quorum.self_is_owner
 # + false
 name: drain_waits_for_its_forwarded_write
-seed_offset: 571047
+seed_offset: 571208
 cluster:
   checks_strict: false
   nodes: 3

@@ -3,7 +3,7 @@
 # proof: harness/run/run_converge.c
 # - run_await_clients(run, until);
 name: final_read_races_a_retry
-seed_offset: 772181
+seed_offset: 772185
 duration: 1339280us
 cluster:
   nodes: 4

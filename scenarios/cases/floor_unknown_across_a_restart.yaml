@@ -4,7 +4,7 @@
 # - larger_of(record->whole_since, record->informed_since)
 # + record->whole_since
 name: floor_unknown_across_a_restart
-seed_offset: 38572
+seed_offset: 38789
 duration: 6466020us
 cluster:
   nodes: 4

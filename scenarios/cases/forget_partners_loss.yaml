@@ -7,7 +7,7 @@
 # - GENERATION_VOID; forget_promises(trust);
 # + GENERATION_VOID;
 name: forget_partners_loss
-seed_offset: 15
+seed_offset: 47
 duration: 20410ms
 converge_within: 90s
 cluster:

@@ -4,9 +4,9 @@
 # - has_served(injector->history, node, now)
 # + record->spell.condition == CONDITION_WELL
 name: given_up_member_runs_at_its_removal
+seed_offset: 235904
 duration: 3669100us
 converge_within: 402s
-seed_offset: 235899
 cluster:
   nodes: 3
   reconnect_after: 10ms

@@ -4,7 +4,7 @@
 # - kept->may_be_more && kept->count == 1
 # + false
 name: hint_returns_uncounted
-seed_offset: 894
+seed_offset: 897
 duration: 3354ms
 converge_within: 120s
 cluster:

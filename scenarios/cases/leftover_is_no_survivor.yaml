@@ -8,7 +8,7 @@
 # proof: harness/judge/ledger/ledger_losses.c
 # - ledger_review(ledger, number, now);
 name: leftover_is_no_survivor
-seed_offset: 61
+seed_offset: 188
 duration: 8688043429ns
 converge_within: 198s
 cluster:

@@ -4,9 +4,9 @@
 # - if (run->history->newest_map == map)
 # + if (true)
 name: move_ends_during_last_inspection
+seed_offset: 483811
 duration: 4110ms
 converge_within: 1s
-seed_offset: 483778
 cluster:
   nodes: 3
   keyspace:

@@ -9,6 +9,7 @@
 # + if (request->put.stage == STAGE_FINAL && message->status == PEER_OTHER_MAP) {
 # + fail_by_status(node, request, PEER_IN_DOUBT); return; } if (learns_from(node, request, message))
 name: moves_second_round_given_up
+seed_offset: 168
 duration: 2950ms
 converge_within: 60s
 cluster:
@@ -32,4 +33,3 @@ expect: {figures: []}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}
-seed_offset: 2

@@ -4,9 +4,9 @@
 # - enum { PARTS = 3 };
 # + enum { PARTS = 1 };
 name: new_map_overtakes_a_linearizable_read
+seed_offset: 308539
 duration: 5400ms
 converge_within: 195600ms
-seed_offset: 308508
 cluster:
   forms_first: false
   nodes: 4

@@ -4,9 +4,9 @@
 # - disk->has_gone_back || lacks_map(disk)
 # + false
 name: old_disk_knows_no_witness
+seed_offset: 259942
 duration: 2887ms
 converge_within: 8m
-seed_offset: 259905
 cluster:
   nodes: 2
   founders: 1

@@ -6,9 +6,9 @@
 # - && !is_restated(state, loaded->object)
 # +
 name: only_replica_leaves_during_a_write
+seed_offset: 349397
 duration: 4400ms
 converge_within: 189s
-seed_offset: 349352
 spelling: sets
 cluster:
   nodes: 4

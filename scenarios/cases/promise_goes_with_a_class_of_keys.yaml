@@ -4,7 +4,7 @@
 # - bound != NULL && claims_roles
 # + false && claims_roles
 name: promise_goes_with_a_class_of_keys
-seed_offset: 153878
+seed_offset: 153879
 duration: 5530077035ns
 converge_within: 213600ms
 spelling: sets

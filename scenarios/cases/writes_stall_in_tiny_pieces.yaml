@@ -4,7 +4,7 @@
 # - /* Small pieces need small slices: a simulated thread takes the time for all that it may do. */
 # - if (slice / 2 > store->work->sweep.piece_bytes) slice = 2 * store->work->sweep.piece_bytes;
 name: writes_stall_in_tiny_pieces
-seed_offset: 92207
+seed_offset: 92209
 duration: 8200ms
 converge_within: 474s
 cluster:
