@@ -109,7 +109,8 @@ class Console(unittest.TestCase):
 
     def test_the_steps_of_a_tradeoff_can_be_pasted_with_their_comments(self):
         (self.folder / "s.yaml").write_text(
-            "name: s\nduration: 2s\nclients: [{rate: 400, mix: {set: 1, get: 1}}]\n")
+            "name: s\nduration: 2s\ncluster: {nodes: 4}\ntradeoff: {guarantees: [fresh_reads]}\n"
+            "clients: [{rate: 400, mix: {set: 1, get: 1}}]\n")
         said = self.on_terminal(40, "tradeoff", "s.yaml", "--r", "3", "--w", "3", "--seed", "1",
                                 "-o", "out", "--jobs", "1")
         steps = re.search("(?s)# For an existing.*?--wait\n", said)[0]
