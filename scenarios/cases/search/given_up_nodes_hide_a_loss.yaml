@@ -4,7 +4,7 @@
 # - bits_count(lacking) < min_u32(bits_count(counted),
 # + bits_count(kept & ~places) < min_u32(bits_count(replicas),
 name: given_up_nodes_hide_a_loss
-seed_offset: 130256
+seed_offset: 130259
 duration: 6123433221ns
 converge_within: 654s
 cluster:

@@ -4,7 +4,7 @@
 # - return !merge->found && vector_counter(
 # + return false && vector_counter(
 name: hidden_key_loses_a_sibling
-seed_offset: 552968
+seed_offset: 552974
 duration: 3542142438ns
 converge_within: 190800ms
 cluster:

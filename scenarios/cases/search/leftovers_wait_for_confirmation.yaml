@@ -3,7 +3,7 @@
 # proof: engine/node/node.c
 # - holdings_resume_clean_up(node);
 name: leftovers_wait_for_confirmation
-seed_offset: 994629
+seed_offset: 994631
 duration: 17508866243ns
 converge_within: 6m
 cluster:

@@ -4,6 +4,7 @@
 # - store->log->bytes_written + log_writer_backlog(store->log)
 # + store->log->bytes_written
 name: log_backlog_is_one_long_step
+seed_offset: 149
 duration: 1s
 cluster: {partitions: 64, nodes: 1, keyspace: {dw: 0}}
 disk: {write_latency: 100ms}

@@ -4,9 +4,9 @@
 # - regained_at > session_begun;
 # + regained_at > session_begun && false;
 name: peer_regains_a_key_during_a_session
+seed_offset: 902109
 duration: 11200ms
 converge_within: 242400ms
-seed_offset: 902041
 cluster:
   forms_first: false
   nodes: 3

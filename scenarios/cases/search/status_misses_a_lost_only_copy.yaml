@@ -7,7 +7,7 @@
 # - uptime->fault_at != 0 &&
 # + false &&
 name: status_misses_a_lost_only_copy
-seed_offset: 594433
+seed_offset: 594435
 duration: 3643615557ns
 converge_within: 348s
 cluster:
