@@ -242,6 +242,18 @@ static void a_hedged_delete_succeeds_if_the_owner_dies(void **state) {
     ASSERT_REPLY(cluster, second, "GET k", "(nil)");
 }
 
+static void a_hedged_delete_of_an_absent_key_waits_for_no_count(void **state) {
+    (void)state;
+    start_nodes(NODES + 1, 2);
+    uint32_t outsider = 0 + 1 + 2 + 3 - first - second - third;
+    wait_milliseconds(3000);
+    small_cluster_freeze(cluster, first, true);
+    small_lines_send(cluster, outsider, "DEL k");
+    wait_milliseconds(400);
+    small_cluster_freeze(cluster, outsider, true); /* so it must have answered by now */
+    assert_true(small_lines_hear(cluster, outsider, ":0"));
+}
+
 static void a_script_discards_no_increment_of_the_other_side(void **state) {
     (void)state;
     static const char LIMITER[] =
@@ -278,6 +290,7 @@ int main(void) {
         cmocka_unit_test_teardown(a_hedged_delete_waits_for_the_count_of_the_owner, tear_down),
         cmocka_unit_test_teardown(a_hedged_delete_succeeds_if_the_owner_stays_silent, tear_down),
         cmocka_unit_test_teardown(a_hedged_delete_succeeds_if_the_owner_dies, tear_down),
+        cmocka_unit_test_teardown(a_hedged_delete_of_an_absent_key_waits_for_no_count, tear_down),
         cmocka_unit_test_teardown(a_delete_counts_only_a_value_that_it_removes, tear_down),
         cmocka_unit_test_teardown(a_delete_beside_a_set_counts_a_key_that_always_had_a_value,
                                   tear_down),
