@@ -34,7 +34,6 @@ struct workload_refusal load_refusal_of(const struct scenario *scenario,
 /* The least quorums that any request asks for by itself; 0: none does. */
 struct requests {
     uint8_t r, w;
-    bool has_conditionals;
 };
 
 static uint8_t least_asked(uint8_t one, uint8_t other) {
@@ -54,7 +53,6 @@ static struct requests requests_of(const struct scenario *scenario) {
                 requests.r = least_asked(requests.r, group->r);
             if (workload_sends_dset(&sent, action))
                 requests.w = least_asked(requests.w, group->w);
-            requests.has_conditionals |= sent.demands[action] == DEMAND_MAJORITY;
         }
     }
     return requests;
@@ -84,12 +82,5 @@ struct load_guarantees load_guarantees_of(const struct scenario *scenario,
     uint32_t left = guarantees_with(scenario, *keyspace, asked.r, 0) &
                     guarantees_with(scenario, *keyspace, 0, asked.w) &
                     guarantees_with(scenario, *keyspace, asked.r, asked.w);
-    struct load_guarantees guarantees = {.lost_by_request = all & ~left};
-    /* Any majority acknowledges a conditional write, also one that a local read does not meet. */
-    if (asked.has_conditionals && keyspace->w_place == QUORUM_LOCAL)
-        guarantees.lost_by_conditionals =
-            all & GUARANTEES_OF_FRESHNESS &
-            ~guarantees_with(scenario, *keyspace, 0, most_of(keyspace->n));
-    guarantees.given = all & left & ~guarantees.lost_by_conditionals;
-    return guarantees;
+    return (struct load_guarantees){.given = all & left, .lost_by_request = all & ~left};
 }

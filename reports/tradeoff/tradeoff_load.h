@@ -17,9 +17,8 @@ struct workload_refusal load_refusal_of(const struct scenario *scenario,
 
 /* Each is a set of GUARANTEE_BIT(). */
 struct load_guarantees {
-    uint32_t given;                /* by the keyspace, to every command of the clients */
-    uint32_t lost_by_request;      /* through the quorums of a group's `request` */
-    uint32_t lost_by_conditionals; /* with `w: local` */
+    uint32_t given;           /* by the keyspace, to every command of the clients */
+    uint32_t lost_by_request; /* through the quorums of a group's `request` */
 };
 
 /* If the trade-off's subject were changed to `keyspace`. */

@@ -116,9 +116,6 @@ static void append_conditions(const struct scenario *scenario, const struct trad
         append_sentence("the clients get less than the keyspace guarantees, because they ask for "
                         "quorums of their own (request)",
                         from, to);
-    if (guarantees.lost_by_conditionals != 0)
-        append_sentence("with W=local, a local read can miss the clients' conditional writes", from,
-                        to);
     if (row->keyspace.sloppy && (row->guarantees & GUARANTEE_BIT(FRESH_LOCAL_READS)) != 0)
         append_sentence("with more nodes than replicas, fresh reads would need sloppy: false", from,
                         to);

@@ -19,54 +19,75 @@ enum { PASSES_WITHOUT_LEAD = 2, LONGEST_LEAD_DIVISOR = 8 /* of request_timeout *
 
 /* --- the quorum ------------------------------------------------------------------------------- */
 
-/* Unless too few are up there. */
-static void add_centre(struct node *node, struct request *proposal, uint8_t centre, bool writes) {
-    struct quorum *quorum = &proposal->round.quorum, wider = *quorum;
+enum { CENTRE_NONE = UINT8_MAX };
+
+/* Why too few replicas are up for the quorum with most of this data centre, or null. */
+static const char *centre_obstacle(struct node *node, const struct request *proposal,
+                                   uint8_t centre, bool writes) {
+    struct quorum wider = proposal->round.quorum;
     quorum_add_centre(&wider, centre, writes);
-    if (route_write_obstacle(node, &wider, proposal->began) == NULL &&
-        route_read_obstacle(node, &wider, proposal->began) == NULL)
-        *quorum = wider;
+    const char *obstacle = route_write_obstacle(node, &wider, proposal->began);
+    return obstacle != NULL ? obstacle : route_read_obstacle(node, &wider, proposal->began);
 }
 
-/* A member in a data centre without replicas may read in any other one. */
-static void add_centre_of(struct node *node, struct request *proposal, uint32_t member) {
-    const struct quorum *quorum = &proposal->round.quorum;
-    uint32_t place = 0;
-    while (place < quorum->n && !bytes_equal(node->members[quorum->list[place]].datacentre,
-                                             node->members[member].datacentre))
-        place++;
-    for (uint8_t centre = 0; centre < quorum->centres.count; centre++) {
-        if (place == quorum->n || centre == quorum->centres.of[place])
-            add_centre(node, proposal, centre, true);
+static void add_centres_that_are_up(struct node *node, struct request *proposal, bool writes) {
+    for (uint8_t centre = 0; centre < proposal->round.quorum.centres.count; centre++) {
+        if (centre_obstacle(node, proposal, centre, writes) == NULL)
+            quorum_add_centre(&proposal->round.quorum, centre, writes);
     }
 }
 
+/* The data centre of the update's client. CENTRE_NONE if it has no replica, or if the link to the
+ * client's node is gone, so that no acknowledgement can reach the client. */
+static uint8_t centre_of_client(struct node *node, const struct quorum *quorum,
+                                const struct request *update) {
+    const struct node_link *link = update->from_peer ? link_find(node, update->link) : NULL;
+    if (update->from_peer && (link == NULL || !is_member(node, link->member)))
+        return CENTRE_NONE;
+    struct bytes name = node->members[update->from_peer ? link->member : node->self].datacentre;
+    for (uint32_t place = 0; place < quorum->n; place++) {
+        if (bytes_equal(node->members[quorum->list[place]].datacentre, name))
+            return quorum->centres.of[place];
+    }
+    return CENTRE_NONE;
+}
+
+/* A client in a data centre without replicas may read in any other one. An update that has not run
+ * yet is passed on if its data centre is down, so that it fails no other client's update. */
 static void add_centres_of(struct node *node, struct request *proposal,
-                           const struct update_queue *queue) {
+                           const struct update_queue *queue, bool has_run) {
     for (uint32_t i = 0; i < queue->count; i++) {
-        const struct request *update = batch_update(node, queue, i);
-        const struct node_link *link =
-            update != NULL && update->from_peer ? link_find(node, update->link) : NULL;
-        if (update != NULL)
-            add_centre_of(node, proposal,
-                          link != NULL && is_member(node, link->member) ? link->member
-                                                                        : node->self);
+        struct request *update = batch_update(node, queue, i);
+        if (update == NULL)
+            continue;
+        uint8_t centre = centre_of_client(node, &proposal->round.quorum, update);
+        const char *obstacle =
+            has_run || centre == CENTRE_NONE ? NULL : centre_obstacle(node, proposal, centre, true);
+        if (centre == CENTRE_NONE)
+            add_centres_that_are_up(node, proposal, true);
+        else if (obstacle == NULL)
+            quorum_add_centre(&proposal->round.quorum, centre, true);
+        else
+            update_pass_on(node, update,
+                           (struct refusal){OPERATION_UNAVAILABLE,
+                                            obstacle[0] != 0 ? obstacle : CONDITION_NEEDS_MAJORITY});
     }
+}
+
+static bool writes_locally(const struct request *proposal) {
+    const struct keyspace *keyspace = proposal->round.quorum.keyspace;
+    return keyspace->before.w_place == QUORUM_LOCAL || keyspace->after.w_place == QUORUM_LOCAL;
 }
 
 /* With `w: local`, a plain write or a DEL is on most of the replicas of one data centre. So a
  * prepare waits for as many in each, unless one has kept it waiting in vain. The votes come from as
  * many in the clients' data centres, whose local reads must find the value. */
 void ordinary_add_centres(struct node *node, struct request *proposal) {
-    const struct keyspace *keyspace = proposal->round.quorum.keyspace;
-    if (keyspace->before.w_place != QUORUM_LOCAL && keyspace->after.w_place != QUORUM_LOCAL)
+    if (!writes_locally(proposal))
         return;
-    for (uint8_t i = 0;
-         !proposal->proposal->ordinary.has_timed_out && i < proposal->round.quorum.centres.count;
-         i++)
-        add_centre(node, proposal, i, false);
-    add_centres_of(node, proposal, &proposer_of(proposal)->round);
-    add_centres_of(node, proposal, &proposer_of(proposal)->waiting);
+    if (!proposal->proposal->ordinary.has_timed_out)
+        add_centres_that_are_up(node, proposal, false);
+    add_centres_of(node, proposal, &proposer_of(proposal)->round, true);
 }
 
 void ordinary_begin(struct node *node, struct request *proposal) {
@@ -78,6 +99,8 @@ void ordinary_begin(struct node *node, struct request *proposal) {
     bool fits = route_plan(node, &place, &QUORUMS_OF_BALLOT, quorum);
     CHECK(fits);
     ordinary_add_centres(node, proposal);
+    if (writes_locally(proposal))
+        add_centres_of(node, proposal, &proposer_of(proposal)->waiting, false);
 }
 
 /* --- a second attempt ------------------------------------------------------------------------- */

@@ -1,6 +1,8 @@
 # The only replica in the east is down, and the west is a majority for an HSET that a client sends
-# in the east. The replica returns during a split, and answers a local read without that write.
-# fails by: regular_reads
+# in the east. The write must be refused: the replica returns during a split, and reads without it.
+# proof: engine/node/coordinator/proposal_ordinary.c
+# - if (writes_locally(proposal)) add_centres_of(
+# + if (false) add_centres_of(
 name: local_read_misses_a_conditional_write
 duration: 16s
 spelling: hashes
