@@ -181,6 +181,7 @@
     X(HANDOFF_RESUMED, "a delivery of hints goes on where it was interrupted")                     \
     X(HINTS_LOST, "hints that were counted are not in the store")                                  \
     X(HINT_CAME_DURING_EMPTY_PASS, "a hint is stored while a pass that finds none is reading")     \
+    X(HINT_CAME_AFTER_REFILL, "a hint arrives after another replica has refilled without it")      \
     X(HINT_PASSED_TO_HEIRS, "a hint goes to the replicas that take its member's place")            \
     X(HINTS_ALREADY_INHERITED, "a new map leaves a partition the heirs that have its hints")       \
     X(HINT_CHANGED_IN_FLIGHT, "a newer write was merged into a hint that was under way")           \

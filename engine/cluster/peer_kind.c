@@ -54,7 +54,8 @@ static bool tells_of_backlog(const struct peer_message *message) {
 uint32_t peer_message_version(const struct peer_message *message) {
     /* Kinds are numbered in the order in which versions have added them. */
     bool is_new = message->kind >= PEER_CENSUS || tells_of_backlog(message) ||
-                  (message->kind == PEER_READ && (message->flags & PEER_FLAG_DIGEST) != 0);
+                  (message->kind == PEER_READ && (message->flags & PEER_FLAG_DIGEST) != 0) ||
+                  (message->kind == PEER_WRITE_REPLY && (message->flags & PEER_FLAG_FOR_ALL) != 0);
     uint32_t version = is_new ? PROTOCOL_DEFAULTS : PEER_PROTOCOL_OLDEST;
 #define AS_RAISE(tag, type, member, since)                                                         \
     if (IS_SET_##type(message->member) && (since) > version && !peer_tag_is_ignorable(tag))        \

@@ -77,10 +77,14 @@ enum store_status handoff_read(struct node *node, const struct hint_pass *pass, 
                                uint64_t waiter, struct store_entry *entry, struct entry_key *key);
 /* Pauses or ends a pass that has read no hint, or one that cannot go now. */
 void handoff_stop_reading(struct hint_pass *pass, enum store_status read);
-/* handoff_replica.c: the member's answer for this place of the pass with this number. `has_it`: it
- * has stored the hint durably. */
+struct hint_answer {
+    enum peer_status status;
+    bool has_it;     /* The replica has stored the hint durably. */
+    bool is_for_all; /* Another replica may lack it too (refills.h). */
+};
+/* handoff_replica.c: the member's answer for this place of the pass with this number. */
 void handoff_take_answer(struct node *node, uint32_t member, uint32_t number, uint32_t place,
-                         enum peer_status status, bool has_it);
+                         struct hint_answer answer);
 /* handoff_heirs.c */
 bool handoff_has_space_for_heirs(const struct node *node);
 void handoff_serve_heirs(struct node *node, uint32_t member);

@@ -5,6 +5,7 @@
  *     gives the partition away             the member, then the next owners
  *     gets the partition                   the member; if older than the move, the owners too
  *     owns the key no more                 all owners
+ *     says that a replica has refilled     the member, then the other owners (refills.h)
  *     leaves the cluster                   the owners that stay
  *
  * A hint may be the last copy of a write. An owner that gives a partition away drops it, and the

@@ -73,6 +73,7 @@ static void answer_peer(struct node *node, const struct acknowledgement *item) {
                                  .status = PEER_OK,
                                  .flags = (is_durable ? (uint32_t)PEER_FLAG_DURABLE : 0) |
                                           (origin->existed ? (uint32_t)PEER_FLAG_EXISTED : 0) |
+                                          (origin->is_for_all ? (uint32_t)PEER_FLAG_FOR_ALL : 0) |
                                           origin->outbid,
                                  .at = origin->newer};
     peer_reply(node, origin->link, &reply);

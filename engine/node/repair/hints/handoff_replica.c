@@ -41,7 +41,8 @@ static void send_hint(struct node *node, uint32_t member, const struct store_ent
 }
 
 void handoff_take_answer(struct node *node, uint32_t member, uint32_t number, uint32_t place,
-                         enum peer_status status, bool has_it) {
+                         struct hint_answer answer) {
+    enum peer_status status = answer.status;
     struct hint_pass *pass = &handoff_at(node, member)->pass;
     struct hint_slot *slot = hint_pass_answered(pass, number, place, node->now);
     if (slot == NULL)
@@ -54,7 +55,8 @@ void handoff_take_answer(struct node *node, uint32_t member, uint32_t number, ui
     bool is_no_owner = (status == PEER_REFUSED || status == PEER_OTHER_MAP) &&
                        !member_owns(node, owners.partition, owners.keyspace->key_class, member);
     MARK_IF(node, is_no_owner, HINT_TARGET_IS_NO_OWNER);
-    slot->member_has_it = has_it;
+    slot->member_has_it = answer.has_it;
+    slot->heirs_are_needed |= answer.is_for_all;
     if (slot->member_has_it || is_no_owner) {
         note_owners(node, member, slot, &owners);
         handoff_settle(node, member, slot);
@@ -69,11 +71,14 @@ void handoff_take_answer(struct node *node, uint32_t member, uint32_t number, ui
 
 void handoff_on_reply(struct node *node, uint32_t member, const struct peer_message *message) {
     bool has_it = message->status == PEER_OK && (message->flags & PEER_FLAG_DURABLE) != 0;
+    struct hint_answer answer = {.status = message->status,
+                                 .has_it = has_it,
+                                 .is_for_all = (message->flags & PEER_FLAG_FOR_ALL) != 0};
     if (hint_relay_is_answer(message))
-        hint_relay_on_reply(node, member, message, has_it);
+        hint_relay_on_reply(node, member, message->request, answer);
     else if (number_member(message->request) == member)
         handoff_take_answer(node, member, number_generation(message->request),
-                            number_place(message->request), message->status, has_it);
+                            number_place(message->request), answer);
 }
 
 static void note_delivered(struct node *node, uint32_t member) {

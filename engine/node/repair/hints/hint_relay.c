@@ -126,26 +126,29 @@ static void hear_companion(struct node *node, uint32_t from, struct hint_slot *s
     }
 }
 
+static const struct hint_answer STORED = {.status = PEER_OK, .has_it = true};
+
 static void end_wait(struct node *node, uint32_t member, struct hint_slot *slot,
-                     enum peer_status status, bool has_it) {
+                     struct hint_answer answer) {
     const struct hint_pass *pass = &handoff_at(node, member)->pass;
-    handoff_take_answer(node, member, pass->number, hint_pass_place(pass, slot), status, has_it);
+    handoff_take_answer(node, member, pass->number, hint_pass_place(pass, slot), answer);
 }
 
-void hint_relay_on_reply(struct node *node, uint32_t from, const struct peer_message *reply,
-                         bool has_it) {
-    uint32_t member = number_member(reply->request);
-    struct hint_slot *slot = find_slot(node, reply->request);
+void hint_relay_on_reply(struct node *node, uint32_t from, uint64_t request,
+                         struct hint_answer answer) {
+    uint32_t member = number_member(request);
+    struct hint_slot *slot = find_slot(node, request);
     if (from != member)
         handoff_at(node, from)->is_late = false;
     if (slot == NULL)
         return;
     struct hint_companions *companions = &slot->companions;
     struct handoff *handoff = handoff_at(node, member);
+    slot->heirs_are_needed |= answer.is_for_all;
     if (from != member) {
-        hear_companion(node, from, slot, has_it);
-    } else if (!has_it) {
-        end_wait(node, member, slot, reply->status, false);
+        hear_companion(node, from, slot, answer.has_it);
+    } else if (!answer.has_it) {
+        end_wait(node, member, slot, answer);
         return;
     } else {
         slot->member_has_it = true;
@@ -154,7 +157,7 @@ void hint_relay_on_reply(struct node *node, uint32_t from, const struct peer_mes
             node->now, (struct duration){node->config.request_timeout.nanoseconds / 2});
     }
     if (slot->member_has_it && companions->awaited == 0)
-        end_wait(node, member, slot, PEER_OK, true);
+        end_wait(node, member, slot, STORED);
     else if (slot->member_has_it && handoff->timer.position == 0)
         deadlines_set(&node->deadlines, &handoff->timer, companions->late_at);
 }
@@ -177,7 +180,7 @@ void hint_relay_on_timer(struct node *node, uint32_t member) {
             if (companion != MEMBER_NONE)
                 handoff_at(node, companion)->is_late = true;
         }
-        end_wait(node, member, slot, PEER_OK, true);
+        end_wait(node, member, slot, STORED);
     }
     if (instant_before(next, INSTANT_NEVER))
         deadlines_set(&node->deadlines, &handoff->timer, next);

@@ -10,13 +10,14 @@
  * distant data centre, and the later ones send what is left.
  *
  *     hint_relay_plan(node, member, slot, &place, &message);        // before it is sent
- *     if (hint_relay_is_answer(&reply)) hint_relay_on_reply(node, from, &reply, has_it);
+ *     if (hint_relay_is_answer(&reply)) hint_relay_on_reply(node, from, reply.request, answer);
  */
 #ifndef DUNLIN_NODE_HINT_RELAY_H
 #define DUNLIN_NODE_HINT_RELAY_H
 
 #include "engine/cluster/peer_message.h"
 
+struct hint_answer;
 struct hint_slot;
 struct node;
 struct placement;
@@ -25,9 +26,8 @@ struct placement;
 void hint_relay_plan(struct node *node, uint32_t member, struct hint_slot *slot,
                      const struct placement *place, struct peer_message *message);
 bool hint_relay_is_answer(const struct peer_message *reply);
-/* `has_it`: the reply says that the hint is durable there. */
-void hint_relay_on_reply(struct node *node, uint32_t from, const struct peer_message *reply,
-                         bool has_it);
+void hint_relay_on_reply(struct node *node, uint32_t from, uint64_t request,
+                         struct hint_answer answer);
 /* While the member's pass runs: stops waiting for companions that are late. */
 void hint_relay_on_timer(struct node *node, uint32_t member);
 /* The companion for the lowest bit of `places`. MEMBER_NONE without one, and after a change of the

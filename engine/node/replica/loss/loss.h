@@ -22,6 +22,7 @@
 #include "engine/node/replica/loss/log_positions.h"
 #include "engine/node/replica/loss/loss_causes.h"
 #include "engine/node/replica/loss/map_doubt.h"
+#include "engine/node/replica/loss/refills.h"
 
 /* A statement, with the bytes from which it borrows. The zero value has said nothing. */
 struct kept_statement {
@@ -32,6 +33,7 @@ struct kept_statement {
 struct loss_peer {
     struct kept_statement latest;    /* from the member's last write floor */
     struct peer_positions positions; /* rollback.h */
+    struct timestamp refilled_at;    /* refills.h; 0: never */
     uint64_t told_digest;            /* of what this node has last told the member */
     bool is_due;                     /* The member may have to be told again. */
 };

@@ -39,6 +39,8 @@ bool loss_hear(struct node *node, uint32_t member, const struct peer_message *me
     if (holes_hear(holes, &kept->told, keyspaces_by_consensus(node)))
         miss_other_directory(node);
     statement_weigh(&kept->told, &holes->directories);
+    if (kept->told.keyspaces.size > 0)
+        refills_note(node, member);
     loss_peer_of(&node->replica->loss, member)->is_due |=
         !kept->told.is_aware || kept->told.keyspaces.size > 0;
     loss_note_news(node);

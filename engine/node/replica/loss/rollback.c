@@ -32,11 +32,15 @@ void rollback_load(struct node *node, struct bytes saved) {
     own_lives_decode(&rollback->lives, &reader);
     own_lives_begin(&rollback->lives, node->identity.incarnation, store_written(node->store));
     while (reader.left > 0 && !reader.failed) {
-        uint32_t member = member_of_id(node, reader_u64(&reader));
+        uint64_t id = reader_u64(&reader);
+        if (id == 0)
+            break;
+        uint32_t member = member_of_id(node, id);
         struct log_position position = log_position_decode(&reader);
         if (!reader.failed && member != MEMBER_NONE)
             (void)peer_positions_merge(positions_of(node, member), &position, false);
     }
+    refills_decode(node, &reader);
     rollback->is_possible = !store_was_born(node->store) && cluster_allows(node, PROTOCOL_DEFAULTS);
     rollback_save_again(node);
 }
@@ -62,6 +66,7 @@ void rollback_save(struct node *node) {
     own_lives_encode(&rollback->lives, &body);
     for (uint32_t member = 0; members_next(node, &member); member++)
         put_positions(node, member, &body);
+    refills_encode(node, &body);
     records_stage(&node->replica->records, NODE_RECORD_POSITIONS, buffer_bytes(&body));
     buffer_deinit(&body);
     if (rollback->record == LIFE_IS_UNSAVED) {
@@ -162,6 +167,8 @@ void rollback_tell_all(const struct node *node, uint32_t member, bool is_new_lin
         if (other != member && node->replica->trust.peers[other].shares)
             put_positions(node, other, to);
     }
+    if (is_new_link)
+        refills_encode(node, to);
 }
 
 /* A silent replica counts as down once the node has waited for it, and takes clients. */

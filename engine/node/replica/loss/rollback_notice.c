@@ -65,8 +65,12 @@ static void pass_on(struct node *node, uint32_t member) {
 }
 
 bool rollback_hear_all(struct node *node, struct bytes positions) {
-    for (struct reader reader = reader_of(positions); reader.left > 0;) {
-        uint32_t member = member_of_id(node, reader_u64(&reader));
+    struct reader reader = reader_of(positions);
+    while (reader.left > 0) {
+        uint64_t id = reader_u64(&reader);
+        if (id == 0)
+            break;
+        uint32_t member = member_of_id(node, id);
         struct log_position told = log_position_decode(&reader);
         if (reader.failed)
             return false;
@@ -83,5 +87,6 @@ bool rollback_hear_all(struct node *node, struct bytes positions) {
                 pass_on(node, member);
         }
     }
-    return true;
+    refills_decode(node, &reader);
+    return !reader.failed;
 }
