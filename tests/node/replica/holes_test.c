@@ -120,6 +120,29 @@ static void writes_by_an_old_map_stay_reported_on_a_node_that_is_no_replica(void
     buffer_deinit(&record);
 }
 
+static void a_missed_move_outlasts_a_restart_only_while_members_are_unheard(void **state) {
+    (void)state;
+    for (int may_diverge = 0; may_diverge < 2; may_diverge++) {
+        struct holes holes = holes_of(SELF, false), restarted;
+        struct buffer record = {0};
+        holes.of[0].astray[SERVED_WITH_OTHERS] = 1;
+        holes.may_diverge = may_diverge;
+        holes.old_after = 7;
+        holes_encode(&holes, &record);
+        holes_init(&restarted, 1);
+        holes_take_keyspaces(&restarted, &(struct key_scope){0}, 1);
+        struct reader reader = reader_of(buffer_bytes(&record));
+        holes_decode(&restarted, SELF, &reader);
+        assert_false(reader.failed);
+        assert_int_equal(restarted.old_after, may_diverge ? 7 : 0);
+        assert_false(holes_diverge(&restarted, SERVED_ALONE));
+        assert_int_equal(holes_diverge(&restarted, SERVED_WITH_OTHERS), may_diverge);
+        holes_deinit(&holes);
+        holes_deinit(&restarted);
+        buffer_deinit(&record);
+    }
+}
+
 static void keys_keep_their_hole_when_a_restart_brings_other_keyspaces(void **state) {
     (void)state;
     struct key_scope before[] = {{.prefix = bytes_of_text("a")}, {.prefix = {0}}};
@@ -198,6 +221,7 @@ int main(void) {
         cmocka_unit_test(a_hole_closes_only_by_its_quorum_or_by_the_operator),
         cmocka_unit_test(local_quorums_are_lost_only_within_a_data_centre),
         cmocka_unit_test(writes_by_an_old_map_stay_reported_on_a_node_that_is_no_replica),
+        cmocka_unit_test(a_missed_move_outlasts_a_restart_only_while_members_are_unheard),
         cmocka_unit_test(keys_keep_their_hole_when_a_restart_brings_other_keyspaces),
         cmocka_unit_test(a_hole_outlasts_a_map_that_may_be_old),
         cmocka_unit_test(notes_about_a_removed_member_void_no_session),

@@ -31,6 +31,13 @@ static bool has_missed_streaming(const struct node *node, const struct map_conte
     return false;
 }
 
+/* The other half of the news may come after a restart. */
+static void save_half(struct node *node) {
+    struct holes *holes = &node->replica->loss.holes;
+    holes->may_diverge = holes->is_unsaved = true;
+    loss_note_news(node);
+}
+
 /* A member with a newer map does not count as heard, and takes no write by the old one. */
 static void note_astray(struct node *node, uint32_t keyspace, uint16_t partition) {
     struct placement place = placement_in(node, &node->keyspaces[keyspace], partition);
@@ -45,6 +52,7 @@ static void note_astray(struct node *node, uint32_t keyspace, uint16_t partition
     if (heard >= needed && node->takes_clients && node->replica->rollback.last_write != 0)
         astray[SERVED_NOT] |= 1U << keyspace;
     astray[needed > 1 ? SERVED_WITH_OTHERS : SERVED_ALONE] |= 1U << keyspace;
+    save_half(node);
 }
 
 static void report(struct node *node) {
@@ -76,13 +84,41 @@ void divergence_note_map(struct node *node, const struct map_contents *next) {
     report(node);
 }
 
+/* Unless the node knows which lives it lacks, only the present one counts. */
+static void save_old_disk(struct node *node) {
+    const struct rollback *rollback = &node->replica->rollback;
+    struct holes *holes = &node->replica->loss.holes;
+    uint64_t present = rollback->lives.of[rollback->lives.count - 1].incarnation;
+    uint64_t old_after = rollback->last_lost != 0 ? rollback->last_lost : present - 1;
+    if (!rollback->is_possible || holes->old_after == old_after)
+        return;
+    holes->old_after = old_after;
+    save_half(node);
+}
+
+void divergence_resume(struct node *node) {
+    node->replica->rollback.last_lost = node->replica->loss.holes.old_after;
+    node->replica->loss.has_old_disk = node->replica->loss.holes.old_after != 0;
+}
+
 void divergence_note_old_disk(struct node *node) {
     node->replica->loss.has_old_disk = true;
+    save_old_disk(node);
     report(node);
 }
 
+/* A node that has heard all members has their newest map, and all that they know of its disk. */
 void divergence_look(struct node *node) {
+    struct holes *holes = &node->replica->loss.holes;
     report(node);
+    if (holes->may_diverge && write_floor_has_heard_all(node)) {
+        holes->may_diverge = false;
+        holes->old_after = 0;
+        holes->is_unsaved = true;
+        loss_note_news(node);
+    } else if (holes->old_after != 0) {
+        save_old_disk(node);
+    }
     if (!node->takes_clients || !node->replica->rollback.is_possible)
         return;
     enum service service = SERVED_ALONE;

@@ -8,7 +8,8 @@
  *     it hears that its disk has gone back   each such place becomes a hole that only the operator
  *                                            closes (holes.h), even if the node is no replica now
  *
- * The two may come in either order. A node that has merely skipped a map reports nothing.
+ * The two may come in either order, and the first stays on the disk until all members are heard. A
+ * node that has merely skipped a map reports nothing.
  *
  * The node may restart before it meets the others. So each life notes on the disk that it takes
  * clients, and whether it has heard a member without a newer map. Only lives that began after the
@@ -20,6 +21,8 @@
 struct map_contents;
 struct node;
 
+/* At the start, once the holes are loaded. */
+void divergence_resume(struct node *node);
 /* Before the node goes by this map. */
 void divergence_note_map(struct node *node, const struct map_contents *next);
 /* A member has shown that the node has written more than this disk has. */

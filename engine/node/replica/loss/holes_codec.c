@@ -5,6 +5,7 @@
 
 enum { IS_DURABLE = 1, IS_DAMAGED = 2 };                        /* of a statement */
 enum { WAS_CONFIRMED = 1, IS_RESTORED = 2, HAS_DIVERGED = 16 }; /* of the record; 8 is taken */
+enum { MAY_DIVERGE = 32 };                                      /* of the record too */
 enum { DOUBTS_MAP = 4 };                                        /* of both */
 
 void holes_list(const struct holes *holes, uint32_t keyspaces, struct own_damage damage,
@@ -100,26 +101,34 @@ struct bytes statement_leaves(const struct statement *told, struct key_scope key
 /* --- the record ------------------------------------------------------------------------------- */
 
 /* Each keyspace has a bitmap for each kind of hole. Reports take the place of quarantines. The last
- * kind needs cluster version 14, so only a record with HAS_DIVERGED has it. */
+ * kind needs cluster version 14, so only a record with HAS_DIVERGED has it. With MAY_DIVERGE, a
+ * bitmap for each service of `astray` follows. */
 enum { OF_REPORTS = HOLE_IN_QUARANTINE };
 
 static uint32_t stored_keyspaces(const struct hole *hole, uint32_t kind) {
+    if (kind >= HOLE_KINDS)
+        return hole->astray[kind - HOLE_KINDS];
     return kind == OF_REPORTS ? hole->reported : hole->open[kind];
 }
 
 static uint32_t kinds_with(uint8_t flags) {
+    if ((flags & MAY_DIVERGE) != 0)
+        return HOLE_KINDS + SERVICES;
     return (flags & HAS_DIVERGED) != 0 ? HOLE_KINDS : HOLE_DIVERGED;
 }
 
 void holes_encode(const struct holes *holes, struct buffer *to) {
-    uint32_t count = holes->open == 0 ? 0 : holes->keyspace_count;
+    uint32_t count = holes->open == 0 && !holes->may_diverge ? 0 : holes->keyspace_count;
     struct buffer partitions = {0};
     uint8_t flags = (holes->was_confirmed ? WAS_CONFIRMED : 0) |
-                    (holes->is_restored ? IS_RESTORED : 0) | (holes->doubts_map ? DOUBTS_MAP : 0);
+                    (holes->is_restored ? IS_RESTORED : 0) | (holes->doubts_map ? DOUBTS_MAP : 0) |
+                    (holes->may_diverge ? MAY_DIVERGE : 0);
     for (uint32_t i = 0; count > 0 && i < holes->partition_count; i++)
         flags |= holes->of[i].open[HOLE_DIVERGED] != 0 ? HAS_DIVERGED : 0;
     buffer_put_u64(to, holes->directories.own);
     buffer_put_u8(to, flags);
+    if (holes->may_diverge)
+        buffer_put_u64(to, holes->old_after);
     buffer_put_u8(to, (uint8_t)count);
     for (uint32_t keyspace = 0; keyspace < count; keyspace++) {
         key_scope_put(to, holes->keyspaces[keyspace]);
@@ -132,6 +141,17 @@ void holes_encode(const struct holes *holes, struct buffer *to) {
     }
     directories_encode(&holes->directories, 0, to);
     buffer_deinit(&partitions);
+}
+
+static void restore(struct holes *holes, uint16_t partition, uint32_t kind, uint32_t keyspaces) {
+    if (kind >= HOLE_KINDS) {
+        holes->of[partition].astray[kind - HOLE_KINDS] |= keyspaces;
+        return;
+    }
+    if (kind != OF_REPORTS)
+        holes_open(holes, partition, kind, keyspaces);
+    if (kind >= OF_REPORTS)
+        holes_resume_report(holes, partition, keyspaces);
 }
 
 static void decode_keyspaces(struct holes *holes, uint8_t flags, struct reader *from) {
@@ -147,10 +167,8 @@ static void decode_keyspaces(struct holes *holes, uint8_t flags, struct reader *
         for (uint32_t kind = 0; kind < kinds_with(flags); kind++) {
             struct bytes partitions = reader_bytes(from);
             for (uint32_t i = 0; i < holes->partition_count; i++) {
-                if (bitmap_has(partitions, i) && kind != OF_REPORTS)
-                    holes_open(holes, (uint16_t)i, kind, 1U << keyspace);
-                if (bitmap_has(partitions, i) && kind >= OF_REPORTS)
-                    holes_resume_report(holes, (uint16_t)i, 1U << keyspace);
+                if (bitmap_has(partitions, i))
+                    restore(holes, (uint16_t)i, kind, 1U << keyspace);
             }
         }
     }
@@ -166,6 +184,8 @@ void holes_decode(struct holes *holes, uint64_t self, struct reader *from) {
     holes->was_confirmed = (flags & WAS_CONFIRMED) != 0;
     holes->is_restored = (flags & IS_RESTORED) != 0;
     holes->doubts_map |= (flags & DOUBTS_MAP) != 0;
+    holes->may_diverge = (flags & MAY_DIVERGE) != 0;
+    holes->old_after = holes->may_diverge ? reader_u64(from) : 0;
     decode_keyspaces(holes, flags, from);
     while (directories_next(from, &note)) {
         if (!directories_merge(known, &note))

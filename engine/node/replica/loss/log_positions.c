@@ -96,13 +96,18 @@ void own_lives_begin(struct own_lives *lives, uint64_t incarnation, uint64_t sta
     lives->of[lives->count++] = (struct own_life){.incarnation = incarnation, .start = start};
 }
 
+uint32_t own_lives_find(const struct own_lives *lives, uint64_t incarnation) {
+    uint32_t at = 0;
+    while (at < lives->count && lives->of[at].incarnation != incarnation)
+        at++;
+    return at;
+}
+
 /* A life tells no position before the disk knows it. So an unknown one is forgotten or lost. */
 enum log_verdict own_lives_check(struct own_lives *lives, const struct log_position *told,
                                  uint64_t written) {
     CHECK(lives->count > 0);
-    uint32_t at = 0;
-    while (at < lives->count && lives->of[at].incarnation != told->incarnation)
-        at++;
+    uint32_t at = own_lives_find(lives, told->incarnation);
     if (at == lives->count) {
         bool is_forgotten =
             told->incarnation < lives->of[0].incarnation && told->synced <= lives->of[0].start;

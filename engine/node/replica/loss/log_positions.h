@@ -72,6 +72,8 @@ enum log_verdict {
 };
 
 void own_lives_begin(struct own_lives *lives, uint64_t incarnation, uint64_t start);
+/* The index of this life, or `count` if the disk does not have it. */
+uint32_t own_lives_find(const struct own_lives *lives, uint64_t incarnation);
 /* `told` is of this directory, and the log ends at `written` now. Each loss of unsynced writes is
  * returned only once. */
 enum log_verdict own_lives_check(struct own_lives *lives, const struct log_position *told,

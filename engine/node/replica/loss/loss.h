@@ -45,7 +45,7 @@ struct loss_state {
     bool has_heard_all;   /* Every member has told this process its floor. */
     bool doubts_log;      /* The node's last votes may be lost (engine/store/store_receipts.h). */
     bool lacks_unsynced;  /* A peer has confirmed that doubt, so reads wait too. */
-    bool has_old_disk;    /* A peer has shown that to this process (divergence.h). */
+    bool has_old_disk;    /* A peer has shown that (divergence.h). */
     bool starts_restored; /* This process has found a checkpoint that the operator put in place. */
     bool is_forced;       /* The present move follows a forced map that this process has seen. */
     bool replaces_disks;  /* The next save removes the record "disks" (engine/node/migration.h). */

@@ -27,6 +27,7 @@ void loss_begin(struct node *node) {
     loss->holes.was_confirmed |= node->identity.is_valid;
     if (loss->starts_restored)
         holes_begin_restored(&loss->holes, loss_draw_directory(node));
+    divergence_resume(node);
     if (loss->doubts_log || store_log_end_is_in_doubt(node->store))
         loss_doubt_log(node, "its log ends in a broken record: it votes once it has compared with "
                              "the others");

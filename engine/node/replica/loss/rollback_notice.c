@@ -21,9 +21,12 @@ static void miss_life(struct node *node, uint64_t incarnation) {
 
 static void check_own(struct node *node, const struct log_position *told) {
     struct loss_state *loss = &node->replica->loss;
-    uint64_t first_life = node->replica->rollback.lives.of[0].incarnation;
+    const struct own_lives *lives = &node->replica->rollback.lives;
+    uint64_t first_life = lives->of[0].incarnation;
     if (told->directory != (uint32_t)loss->holes.directories.own) {
-        if (loss->has_old_disk && told->incarnation > first_life)
+        /* A life on this disk went by the former id until it heard that the disk is old. */
+        if (loss->has_old_disk && told->incarnation > first_life &&
+            own_lives_find(lives, told->incarnation) == lives->count)
             miss_life(node, told->incarnation);
         if (!loss->holes.is_restored)
             return;
