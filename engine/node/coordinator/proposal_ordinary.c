@@ -69,8 +69,9 @@ static void add_centres_of(struct node *node, struct request *proposal,
             quorum_add_centre(&proposal->round.quorum, centre, true);
         else
             update_pass_on(node, update,
-                           (struct refusal){OPERATION_UNAVAILABLE,
-                                            obstacle[0] != 0 ? obstacle : CONDITION_NEEDS_MAJORITY});
+                           (struct refusal){OPERATION_UNAVAILABLE, obstacle[0] != 0
+                                                                       ? obstacle
+                                                                       : CONDITION_NEEDS_MAJORITY});
     }
 }
 

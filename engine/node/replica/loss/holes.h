@@ -74,7 +74,8 @@ struct holes {
     bool is_unsaved;
     /* divergence.h has half of a report, so the record keeps `astray` and `old_after`. */
     bool may_diverge;
-    uint64_t old_after; /* The disk lacks the lives up to this incarnation. 0: nobody has said so. */
+    uint64_t
+        old_after; /* The disk lacks the lives up to this incarnation. 0: nobody has said so. */
 };
 
 /* What a peer has said of its holes and directories. All bytes are borrowed. */
