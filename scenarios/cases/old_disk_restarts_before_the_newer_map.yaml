@@ -1,8 +1,6 @@
 # Two founders start on snapshots from before a join, and take writes by the old map. Each then
 # hears that its disk is old, and is killed before it gets the newer map. They must still report.
-# proof: engine/node/replica/loss/divergence.c
-# - node->replica->loss.has_old_disk = node->replica->loss.holes.old_after != 0;
-# + node->replica->loss.has_old_disk = false;
+# proof: mark divergence_reported
 name: old_disk_restarts_before_the_newer_map
 duration: 18s
 cluster:
