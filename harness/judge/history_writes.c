@@ -31,9 +31,10 @@ static enum client_action action_of(const struct write_request *request) {
     return request->deletes ? ACTION_DELETE : ACTION_PUT;
 }
 
-/* Of a collection. Only a set is removed by a plain DEL. */
+/* Of a collection. DDEL has no other spelling, and only a set is removed by a plain DEL. */
 static bool is_spelled_as_update(const struct history *history, enum client_action action) {
-    return action != ACTION_REMOVE || history->scenario->spelling != SPELLING_SETS;
+    return action != ACTION_DELETE &&
+           (action != ACTION_REMOVE || history->scenario->spelling != SPELLING_SETS);
 }
 
 /* Deletes whose outcome is known leave the list of open ones, so that it stays short. */
