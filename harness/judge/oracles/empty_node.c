@@ -124,8 +124,12 @@ bool empty_node_is_informed(const struct placed_request *request, uint32_t node,
     } else if (founds_balanced(cluster)) {
         others = node_set_first(cluster->founder_count);
     }
-    return uptime_has_settled(request->history, uptime_well_since(uptime, node, others),
-                              request->begun);
+    uint64_t since = uptime_well_since(uptime, node, others);
+    /* The members that the node has met before its mark have yet to answer that. */
+    if (truth_data_lost_at(request->history, node) != 0 &&
+        uptime->nodes[node].marked_since < request->begun)
+        since = larger_of(since, uptime->nodes[node].marked_since);
+    return uptime_has_settled(request->history, since, request->begun);
 }
 
 bool empty_node_can_check_contexts(const struct placed_request *request, uint32_t node) {
