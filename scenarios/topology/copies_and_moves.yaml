@@ -19,7 +19,7 @@ clients:
 
 faults:
   - {at: 500ms..1500ms, kind: reweigh, nodes: random}
-  - {at: 1s..2s, for: 2s, kind: copy, nodes: random}
+  - {at: 1s..2s, for: 2s, kind: copy, nodes: {one_of: [n1, n2, n3, n4]}}
   - {at: 2s..4s, for: 200ms..1s, kind: move, nodes: all}
   - {at: 5s..9s, kind: join, nodes: n5}
   - {at: 5500ms, for: 1500ms, kind: other_cluster, nodes: n1}
