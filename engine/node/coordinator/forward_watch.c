@@ -2,11 +2,23 @@
 
 #include "engine/node/coordinator/coordinator_internal.h"
 
+static bool has_other_been_busy(const struct node *node, uint32_t member) {
+    for (uint32_t other = 0; members_next(node, &other); other++) {
+        if (other != member &&
+            instant_before(node->now, node->coordinator->members[other].watch.busy_until))
+            return true;
+    }
+    return false;
+}
+
 void forward_watch_hear(struct node *node, uint32_t member) {
     struct forward_watch *watch = &node->coordinator->members[member].watch;
     struct duration quarter = {node->config.request_timeout.nanoseconds / 4};
-    if (watch->is_silent && instant_before(node->now, instant_after(watch->given_up_at, quarter)))
-        node->coordinator->hedges_resume_at = instant_after(node->now, quarter);
+    if (watch->is_silent && instant_before(node->now, instant_after(watch->given_up_at, quarter))) {
+        watch->busy_until = instant_after(node->now, quarter);
+        if (has_other_been_busy(node, member))
+            node->coordinator->hedges_resume_at = watch->busy_until;
+    }
     watch->heard_at = node->now;
     watch->is_silent = false;
 }

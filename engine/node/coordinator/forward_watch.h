@@ -6,7 +6,7 @@
  *
  * Its usual time is the median of the last three, so one slow write delays no later hedge. Writes
  * are forwarded to a silent replica only if no other one can take them. A hedge multiplies the
- * work of a write. So if a silent replica answers after all, none is overdue for a quarter of
+ * work of a write. So if two silent replicas answer after all, none is overdue for a quarter of
  * request_timeout: they may all be only busy.
  *
  *     if (instant_reached(node->now, forward_watch_due(node, member, sent_at)))
@@ -21,6 +21,7 @@ struct node;
 
 struct forward_watch {
     struct instant heard_at, given_up_at;
+    struct instant busy_until; /* It was silent, and has answered after all. */
     /* How long the replica's last forwarded writes took, the latest first. 0: none yet. */
     struct duration times[3];
     bool is_silent;
