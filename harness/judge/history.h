@@ -84,6 +84,7 @@ struct write_record {
     uint8_t durable_copies;      /* how many of them must have it on disk */
     uint8_t owners; /* of the key, when only they may acknowledge; 0: others may stand in */
     bool deletes, blind;
+    bool is_rewritten;    /* by a script that set its deadline: a context may lack that write */
     bool is_repeated;     /* a context that has seen it may not cover its second copy */
     bool adrift;          /* its client gave up, and the node has not heard of it yet */
     bool is_update;       /* an owner reads first, and then draws the timestamp */

@@ -1,6 +1,7 @@
 #include "harness/judge/ledger/ledger.h"
 
 #include "engine/base/hash.h"
+#include "engine/data/object/revision.h"
 #include "engine/data/slot.h"
 #include "harness/base/sparse_array.h"
 #include "harness/judge/ledger/updates.h"
@@ -149,13 +150,17 @@ void ledger_note_repeat(struct history *history, uint32_t id) {
     write->is_repeated = !is_strict && history->keys[write->key].has_blind_write;
 }
 
-/* A value that is minted again with another timestamp is a repeated write. */
-static void look_for_repeat(struct history *history, const struct version *version) {
+/* A value that is minted again with another timestamp is a repeated write, or a ballot has stored
+ * it with another deadline. */
+static void look_for_repeat(struct history *history, const struct version *version,
+                            bool is_of_ballot) {
     for (const struct version *older = version->older;
          older != NULL && older->minted_at >= history->writes[version->write].begun;
          older = older->older) {
-        if (older->write == version->write && older->at.value != version->at.value)
-            ledger_note_repeat(history, version->write);
+        if (older->write != version->write || older->at.value == version->at.value)
+            continue;
+        ledger_note_repeat(history, version->write);
+        history->writes[version->write].is_rewritten |= is_of_ballot;
     }
 }
 
@@ -186,7 +191,9 @@ static struct version *add_version(struct ledger *ledger, const struct stored *s
     *LIST_ADD(&key->open) = version;
     id_map_put(&ledger->versions, hash_of(stored->key, sibling->dot), version);
     if (!deletes && version->write != 0)
-        look_for_repeat(ledger->history, version);
+        look_for_repeat(ledger->history, version,
+                        sibling_has_revision(sibling) &&
+                            history->keys[stored->key].spelling != SPELLING_COMMANDS);
     ledger_note_change(ledger, version, NULL);
     return version;
 }

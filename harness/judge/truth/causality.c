@@ -187,7 +187,7 @@ static bool may_miss_round(const struct history *history, const struct write_rec
 
 bool history_supersedes(struct history *history, uint32_t later, uint32_t earlier) {
     const struct write_record *write = &history->writes[earlier];
-    bool may_miss = may_miss_round(history, &history->writes[later]);
+    bool may_miss = write->is_rewritten || may_miss_round(history, &history->writes[later]);
     return !may_miss && history_saw(history, later, earlier) &&
            !history_excuses(history, EXCUSE_REPEATED_WRITE, write->is_repeated);
 }
