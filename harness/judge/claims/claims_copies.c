@@ -81,14 +81,16 @@ static void note_astray(struct claims *claims, const struct stored *stored, uint
 }
 
 /* Ballots run ahead of the clocks. Replicas that have lost their promises can therefore choose a
- * ballot that is no greater than that of a value which another disk brings back. */
+ * ballot that is no greater than that of a value which another disk brings back. That lasts until
+ * their clocks have passed it, also if they agree among themselves before. */
 static void note_low_ballot(struct claims *claims, const struct version *minted,
                             uint32_t first_change) {
     const struct ledger_key *key = &claims->ledger.keys[minted->key];
-    struct span now = {claims_now(claims), claims_now(claims)};
+    uint64_t now = claims_now(claims);
+    struct span since_value = {key->reach_of == NULL ? now : key->reach_of->minted_at, now};
     bool is_low = timestamp_is_later(key->reach, minted->at) || key->reach_of == NULL;
     if (!claims->history->keys[minted->key].has_ballots || !is_low ||
-        truth_consensus_holds_in(claims->history, minted->key, now))
+        truth_consensus_holds_in(claims->history, minted->key, since_value))
         return;
     for (uint32_t i = first_change; i < key->changes.count; i++) {
         if (key->changes.items[i].write != 0)
