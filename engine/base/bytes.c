@@ -80,15 +80,41 @@ __attribute__((flatten)) uint64_t reader_u64(struct reader *reader) {
     return value;
 }
 
+/* Joins the low seven bits of each byte. */
+static uint64_t join_septets(uint64_t word) {
+    word = (word & 0x007f007f007f007f) | (word & 0x7f007f007f007f00) >> 1;
+    word = (word & 0x00003fff00003fff) | (word & 0x3fff00003fff0000) >> 2;
+    return (word & 0x000000000fffffff) | (word & 0x0fffffff00000000) >> 4;
+}
+
+/* Without a loop, where nine bytes may be read. Returns the size, or 0 for a varint that is longer
+ * or not in its shortest form. */
+static size_t take_varint_at_once(const uint8_t *from, uint64_t *value) {
+    uint64_t word = load_u64(from), ends = ~word & 0x8080808080808080;
+    size_t size = ends != 0 ? (size_t)__builtin_ctzll(ends) / 8 + 1 : sizeof word + 1;
+    *value = ends != 0 ? join_septets(word & (ends ^ (ends - 1)))
+                       : join_septets(word) | (uint64_t)from[sizeof word] << 56;
+    return from[size - 1] != 0 && from[size - 1] < 0x80 ? size : 0;
+}
+
 /* A number that is cut short leaves nothing to read: so the log tells it from a damaged one. */
 uint64_t reader_varint_long(struct reader *reader) {
+    uint64_t value;
+    size_t size = reader->failed || reader->left <= sizeof value
+                      ? 0
+                      : take_varint_at_once(reader->data, &value);
+    if (size > 0) {
+        reader->data += size;
+        reader->left -= size;
+        return value;
+    }
     size_t most = reader->left < VARINT_BYTES_MAX ? reader->left : VARINT_BYTES_MAX;
     if (reader->failed || most == 0) {
         reader->failed = true;
         return 0;
     }
-    uint64_t value = 0, byte;
-    size_t size = 0;
+    uint64_t byte;
+    value = 0;
     do {
         byte = reader->data[size];
         value |= (byte & 0x7f) << 7 * size++;

@@ -2,10 +2,9 @@
 
 #include "engine/data/object/full_key.h"
 
-static void put_big_endian(struct buffer *to, uint64_t value, unsigned size) {
-    uint8_t *bytes = buffer_reserve(to, size);
-    for (unsigned i = 0; i < size; i++)
-        bytes[i] = (uint8_t)(value >> 8 * (size - 1 - i));
+static inline void put_big_endian(struct buffer *to, uint64_t value, unsigned size) {
+    uint64_t swapped = __builtin_bswap64(value << 8 * (sizeof value - size));
+    memcpy(buffer_reserve(to, size), &swapped, size);
     to->size += size;
 }
 

@@ -85,6 +85,28 @@ static void a_number_has_one_varint(void **state) {
     assert_false(accepts_varint("", 0));
 }
 
+/* With bytes behind it, a varint is read without a loop. */
+static void a_varint_reads_alike_whatever_follows_it(void **state) {
+    (void)state;
+    static const uint8_t LAST[] = {0, 1, 2, 0x7f};
+    for (size_t size = 1; size <= VARINT_BYTES_MAX; size++) {
+        for (size_t i = 0; i < sizeof LAST; i++) {
+            uint8_t bytes[2 * VARINT_BYTES_MAX];
+            uint64_t number = 0;
+            for (size_t at = 0; at < sizeof bytes; at++)
+                bytes[at] = at == size - 1 ? LAST[i] : (uint8_t)(0x80 | at * 45);
+            for (size_t at = 0; at < size; at++)
+                number |= (uint64_t)(bytes[at] & 0x7f) << 7 * at;
+            bool is_valid =
+                (size == 1 || LAST[i] != 0) && (size < VARINT_BYTES_MAX || LAST[i] == 1);
+            struct reader reader = reader_of(bytes_of(bytes, sizeof bytes));
+            assert_int_equal(reader_varint(&reader), is_valid ? number : 0);
+            assert_int_equal(reader.failed, !is_valid);
+            assert_int_equal(reader.left, sizeof bytes - size);
+        }
+    }
+}
+
 static void a_failed_reader_reads_zeros_for_ever(void **state) {
     (void)state;
     struct reader reader = reader_of(bytes_of("\x05\x01\x02", 3));
@@ -113,6 +135,7 @@ int main(void) {
         cmocka_unit_test(an_absent_run_of_bytes_is_an_empty_one),
         cmocka_unit_test(numbers_come_back_as_they_went),
         cmocka_unit_test(a_number_has_one_varint),
+        cmocka_unit_test(a_varint_reads_alike_whatever_follows_it),
         cmocka_unit_test(a_failed_reader_reads_zeros_for_ever),
         cmocka_unit_test(consuming_keeps_the_rest),
     };
