@@ -136,8 +136,8 @@ MUST_USE enum object_status object_write(struct object *object, uint64_t actor,
  * object is unchanged. Copies of one generation join their bodies, which may take `arena`. */
 MUST_USE enum object_status object_merge(struct object *object, const struct object *other,
                                          struct arena *arena);
-/* True only if the object is one blind value, which a merge with `other` leaves as it is. That is
- * how a SET finds most replicas. */
+/* True only if the object is one blind value or tombstone, which a merge with `other` leaves as it
+ * is. That is how a SET or a DEL finds most replicas. */
 bool object_replaces(const struct object *object, const struct object *other);
 /* The sibling with this dot. Null when it has been superseded, or was never here. */
 const struct sibling *object_sibling(const struct object *object, struct dot dot);

@@ -1,5 +1,6 @@
-/* Short paths for the object that a SET leaves: one blind value, with or without a deadline, and a
- * vector without gaps. object_plain_test.c shows that they agree with the general ones.
+/* Short paths for the object that a SET or a DEL leaves: one blind value, with or without a
+ * deadline, or one blind tombstone, and a vector without gaps. object_plain_test.c shows that they
+ * agree with the general ones.
  */
 #include "engine/data/object/object.h"
 
@@ -58,6 +59,11 @@ bool object_decode_plain(struct bytes from, struct object *object) {
     struct timestamp written = {load_u64(at)};
     at += sizeof(uint64_t);
     uint8_t flags = *at++;
+    if (flags == (SIBLING_BLIND | SIBLING_TOMBSTONE) && at == end) {
+        object->sibling_count = 1;
+        object->siblings[0] = (struct sibling){.dot = dot, .at = written, .flags = flags};
+        return true;
+    }
     if (flags == (SIBLING_BLIND | SIBLING_EXPIRES))
         at = take_varint(at, end, &deadline);
     if (at == NULL || (deadline == 0 && flags != SIBLING_BLIND))
@@ -83,8 +89,8 @@ bool object_is_older_than(const struct object *object, struct timestamp at) {
 bool object_replaces(const struct object *object, const struct object *other) {
     const struct sibling *value = &object->siblings[0];
     const struct version_vector *knows = &object->vector, *knew = &other->vector;
-    if (object->sibling_count != 1 || value->flags != SIBLING_BLIND || value->body.size > 0 ||
-        knows->gap_count > 0 || !object_is_older_than(other, value->at))
+    if (object->sibling_count != 1 || (value->flags & ~SIBLING_TOMBSTONE) != SIBLING_BLIND ||
+        value->body.size > 0 || knows->gap_count > 0 || !object_is_older_than(other, value->at))
         return false;
     const struct dot *now = knows->dots, *end = now + knows->count;
     for (const struct dot *then = knew->dots; then < knew->dots + knew->count; then++) {

@@ -211,13 +211,14 @@ struct arrival {
     const struct merge *merge;
 };
 
+/* A delete needs the size of what it frees. */
 static bool replaces_summary(const void *context, struct bytes summary) {
     const struct arrival *arrival = context;
     const struct merge *merge = arrival->merge;
     struct object local;
     return merge->write->object.size > 0 && object_decode(merge->write->object, merge->received) &&
-           !may_outvote(arrival->node, merge) && object_decode(summary, &local) &&
-           is_replacement(arrival->node, merge, &local);
+           object_live_count(merge->received) > 0 && !may_outvote(arrival->node, merge) &&
+           object_decode(summary, &local) && is_replacement(arrival->node, merge, &local);
 }
 
 enum store_status merge_find_old(struct node *node, struct merge *merge) {
@@ -249,6 +250,6 @@ enum peer_status merge_objects(struct node *node, struct merge *merge) {
     merge->value = merge->write->object;
     merge->tally = (struct tally_change){
         .digest = merge->old_digest ^ object_digest_hashed(merge->received, merge->place.hash),
-        .count = object_live_count(&local) == 0};
+        .count = (object_live_count(merge->received) > 0) - (object_live_count(&local) > 0)};
     return PEER_OK;
 }
