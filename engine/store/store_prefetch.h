@@ -17,5 +17,7 @@ bool store_gains_by_prefetch(const struct store *store);
 /* Brings what lookups of these keys will touch into the processor's cache, and remembers their
  * blocks. It reads nothing from the disk, and changes no answer. */
 void store_prefetch(struct store *store, const struct bytes *keys, uint32_t count);
+/* The same for the digest, the count and the subtotals of a page of tallies. */
+void store_prefetch_subtotals(const struct store *store, uint32_t page);
 
 #endif

@@ -94,6 +94,9 @@ static int open_descriptor(struct store_directory *directory, struct file_id fil
         if (descriptor < 0 && !can_try_again(directory, file, creates))
             break;
     }
+    /* Each read would compare the file's times. Only its owner may turn that off. */
+    if (descriptor >= 0 && file.kind == FILE_TABLE)
+        (void)fcntl(descriptor, F_SETFL, O_NOATIME);
     return descriptor;
 }
 

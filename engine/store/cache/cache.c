@@ -4,7 +4,7 @@
 #include "engine/base/min_max.h"
 
 enum { PINNED_DIVISOR = 2 }; /* of the budget, what open tables may keep at most */
-enum { BLOCK_BYTES_ALWAYS_USEFUL = 64 << 20 };
+enum { BLOCK_BYTES_ALWAYS_USEFUL = 16 << 20 };
 
 struct cache *cache_create(uint64_t bytes_max, uint32_t waiters_max, struct tickets *tickets,
                            disk_completion *complete) {

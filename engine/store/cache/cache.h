@@ -42,9 +42,10 @@ struct block_cache *cache_kept(struct cache *cache);
 MUST_USE bool cache_find(struct cache *cache, uint64_t file, uint64_t offset,
                          struct lent_block *lent);
 void cache_add_rows(struct cache *cache, uint64_t budget, uint64_t seed);
-/* Bytes of keys and values: in all tables, and in those whose entries easily fit into rows. */
+/* Bytes of keys and values: in all tables, and in those whose entries easily fit into rows. Of
+ * all, `apart` lie in value tables. */
 struct data_size {
-    uint64_t all, small;
+    uint64_t all, small, apart;
 };
 void cache_make_room_for_rows(struct cache *cache, uint64_t budget, struct data_size data);
 /* Evicts blocks at once. Rows follow with each cache_make_room_for_rows(). */

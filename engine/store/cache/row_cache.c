@@ -46,6 +46,7 @@ struct row_cache {
     uint32_t open[OPEN_MAX], open_count; /* chunks with room; the first is being filled */
     uint64_t index_needs;                /* bytes that the budget has denied the index */
     struct row_index index;
+    bool first_bytes[UINT8_MAX + 1]; /* of all keys that have had a row, or were expected */
 };
 
 struct row_cache *row_cache_create(uint64_t bytes_max, uint64_t seed) {
@@ -69,6 +70,15 @@ void row_cache_destroy(struct row_cache *rows) {
 
 struct row_key row_cache_key(const struct row_cache *rows, struct bytes key) {
     return (struct row_key){key, hash64_seeded(key, rows->seed)};
+}
+
+bool row_cache_may_have(const struct row_cache *rows, struct bytes key) {
+    return key.size == 0 || rows->first_bytes[key.data[0]];
+}
+
+void row_cache_expect(struct row_cache *rows, struct bytes key) {
+    if (key.size > 0)
+        rows->first_bytes[key.data[0]] = true;
 }
 
 static uint64_t bytes_of_chunks(const struct row_cache *rows) {
@@ -161,6 +171,7 @@ static bool may_grow(const struct row_cache *rows) {
 }
 
 static void close_chunk(struct row_cache *rows, uint32_t number) {
+    CHECK(rows->open_count <= OPEN_MAX);
     uint32_t kept = 0;
     for (uint32_t i = 0; i < rows->open_count; i++) {
         if (rows->open[i] != number)
@@ -205,6 +216,7 @@ void row_cache_put(struct row_cache *rows, struct row_key key, struct bytes valu
                             .is_indexed = true,
                             .was_used = was_used};
         memcpy(row->bytes, key.bytes.data, key.bytes.size);
+        row_cache_expect(rows, key.bytes);
     }
     row->value_size = (uint16_t)value.size;
     if (value.size > 0)

@@ -33,6 +33,11 @@ struct row_cache *row_cache_create(uint64_t bytes_max, uint64_t seed);
 void row_cache_destroy(struct row_cache *rows);
 struct row_key row_cache_key(const struct row_cache *rows, struct bytes key);
 
+/* False only for a key whose first byte no row and no expected key has had. An owner's indexes are
+ * such keys, and their writes need not wait for the memory of the hash table. */
+bool row_cache_may_have(const struct row_cache *rows, struct bytes key);
+void row_cache_expect(struct row_cache *rows, struct bytes key);
+
 /* `is_use`: the row earns its second chance. */
 bool row_cache_get(struct row_cache *rows, struct row_key key, bool is_use, struct bytes *value);
 /* Replaces the key's row. A key that has none gets one only with `admits`. */

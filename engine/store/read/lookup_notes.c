@@ -80,12 +80,25 @@ void lookup_notes_exclude(struct lookup_notes *notes, uint64_t waiter, uint64_t 
     note->excluded[note->excluded_count++] = table;
 }
 
-void lookup_notes_locate(struct lookup_notes *notes, uint64_t waiter, uint64_t key_hash,
-                         uint64_t table, const struct block_handle *block) {
-    struct lookup_note *note = note_of(notes, waiter, key_hash);
+static void locate(struct lookup_note *note, uint64_t table, const struct block_handle *block) {
     note->table = table;
     note->block = block == NULL ? (struct block_handle){0} : *block;
     note->value.table = 0;
+    note->youngest = NULL;
+}
+
+void lookup_notes_locate(struct lookup_notes *notes, uint64_t waiter, uint64_t key_hash,
+                         uint64_t table, const struct block_handle *block) {
+    locate(note_of(notes, waiter, key_hash), table, block);
+}
+
+void lookup_notes_stop(struct lookup_notes *notes, uint64_t waiter, uint64_t key_hash,
+                       uint64_t generation, struct table_file *file,
+                       const struct block_handle *block) {
+    struct lookup_note *note = note_of(notes, waiter, key_hash);
+    locate(note, file->number, block);
+    note->youngest = file;
+    note->generation = generation;
 }
 
 void lookup_notes_refer(struct lookup_notes *notes, uint64_t waiter, uint64_t key_hash,

@@ -12,6 +12,7 @@
  * stays true, and each block brings its reader one step further.
  *
  * Only blocks that were just read are noted. A block from the cache is likely to be there again.
+ * The table in which a lookup stops is noted too, which spares it the filters of the younger ones.
  *
  *     struct lookup_note *note = lookup_notes_find(&notes, waiter, key_hash);  // null: none
  *     if (note != NULL && lookup_note_excludes(note, file)) -> the next table
@@ -38,6 +39,9 @@ struct lookup_note {
     struct block_handle block; /* of it, which alone can have the key; size 0: not known yet */
     struct value_reference value; /* that this block has for the key; table 0: none is known */
     struct wall_time expires;     /* of that value */
+    /* That table, if no younger one in this generation's version knows the key. Else null. */
+    struct table_file *youngest;
+    uint64_t generation;
 };
 
 /* The zero value is empty. */
@@ -60,6 +64,10 @@ void lookup_notes_exclude(struct lookup_notes *notes, uint64_t waiter, uint64_t 
 /* The filter lets the key pass; `block` is null until the index was looked into. */
 void lookup_notes_locate(struct lookup_notes *notes, uint64_t waiter, uint64_t key_hash,
                          uint64_t table, const struct block_handle *block);
+/* As lookup_notes_locate(), for a lookup that has passed all younger tables of a version. */
+void lookup_notes_stop(struct lookup_notes *notes, uint64_t waiter, uint64_t key_hash,
+                       uint64_t generation, struct table_file *file,
+                       const struct block_handle *block);
 /* The block that was located last has this reference for the key. */
 void lookup_notes_refer(struct lookup_notes *notes, uint64_t waiter, uint64_t key_hash,
                         const struct value_reference *value, struct wall_time expires);

@@ -100,14 +100,24 @@ static void ask_tables(struct store *store, struct table_queries *open) {
         block_prefetch_entries(passed.items[i]->contents, passed.items[i]->key);
 }
 
+static bool are_ascending(const struct bytes *keys, uint32_t count) {
+    for (uint32_t i = 1; i < count; i++) {
+        if (bytes_compare(keys[i - 1], keys[i]) >= 0)
+            return false;
+    }
+    return count == STORE_PREFETCH_MAX;
+}
+
 /* Returns a bit for each key that has no row and that no memtable has. A key with a row needs the
- * open memtable only if it is written, which is likely when the last ones were. */
+ * open memtable only if it is written, which is likely when the last ones were. Keys that come in
+ * order, as those of a flush do, find the tree's nodes in the processor's cache. */
 static uint32_t ask_memory(struct store *store, const struct bytes *keys, uint32_t count) {
     struct store_view view = store_view(store);
     const struct row_cache *rows = store->cache->rows;
     uint32_t all = (1U << count) - 1;
     uint32_t missing = rows == NULL ? all : row_cache_prefetch(rows, keys, count);
-    bool expects_writes = store->read->prefetched.writes != store->memtables->writes;
+    bool expects_writes =
+        store->read->prefetched.writes != store->memtables->writes && !are_ascending(keys, count);
     store->read->prefetched.writes = store->memtables->writes;
     if (view.newest != NULL)
         missing &= radix_tree_prefetch(&view.newest->tree, keys, expects_writes ? all : missing);
@@ -147,4 +157,15 @@ const struct table_query *store_take_prefetched(struct store *store, const struc
         return still_holds ? query : NULL;
     }
     return NULL;
+}
+
+void store_prefetch_subtotals(const struct store *store, uint32_t page) {
+    const struct tallies *tallies = &store->memtables->tallies;
+    CHECK(page < tallies->page_count);
+    const struct tally_page *known = tallies->pages == NULL ? NULL : tallies->pages[page];
+    if (known == NULL)
+        return;
+    prefetch(&known->digest);
+    prefetch(&known->subtotals[STORE_SUBTOTALS / 2]);
+    prefetch(&known->subtotals[STORE_SUBTOTALS - 1]);
 }

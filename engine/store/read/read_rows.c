@@ -4,6 +4,7 @@
 #include "engine/store/read/read_state.h"
 
 enum { INDEX_BITS_PER_KEY = 10, SMALL_ENTRY_BYTES_MAX = 1024 };
+enum { APART_PER_KEY_BYTE_MIN = 4, LEAST_BUDGET_DIVISOR = 4 };
 
 static struct data_size data_size_of(const struct version *version) {
     struct data_size size = {0};
@@ -15,10 +16,20 @@ static struct data_size data_size_of(const struct version *version) {
             const struct table_properties *facts = table_properties(table);
             uint64_t bytes = facts->key_bytes + facts->value_bytes;
             size.all += bytes;
+            size.apart += facts->holds_values ? bytes : 0;
             size.small += bytes / SMALL_ENTRY_BYTES_MAX < facts->entry_count ? bytes : 0;
         }
     }
     return size;
+}
+
+/* A cached block of keys saves one read for each of its large values, and a row of its size saves
+ * two reads for only a few of them. So the rows give way, except for a part for the hot keys. */
+static uint64_t leave_room_for_keys(uint64_t budget, uint64_t left, struct data_size data) {
+    uint64_t keys = data.all - data.apart;
+    if (data.apart / APART_PER_KEY_BYTE_MIN < keys)
+        return budget;
+    return min_u64(budget, max_u64(left - min_u64(keys, left), budget / LEAST_BUDGET_DIVISOR));
 }
 
 /* Every key without a row needs filters and indexes, so those come first. */
@@ -28,8 +39,9 @@ static void find_budget(struct store *store) {
     uint64_t needed =
         max_u64(cache->tables.pinned_bytes, version_entries(store->live->version) * bits / 8);
     uint64_t left = cache->bytes_max - min_u64(needed, cache->bytes_max);
-    store->read->rows.budget = left / 100 * store->read->rows.percent;
     store->read->rows.data = data_size_of(store->live->version);
+    store->read->rows.budget =
+        leave_room_for_keys(left / 100 * store->read->rows.percent, left, store->read->rows.data);
     store->read->rows.installs = store->live->installs;
 }
 
@@ -113,6 +125,7 @@ enum store_status store_get_and_cache(struct store *store, struct bytes key, uin
     enum store_status status = store_get_from_tree(store, key, waiter, value, effects);
     store->read->rows.misses += status == STORE_OK || status == STORE_ABSENT;
     store->read->rows.wanted_hash = row_key.hash;
+    row_cache_expect(rows, key);
     if (status == STORE_OK && !store->read->gave_summary && !store_has_expiring(store))
         admit(store, row_key, value);
     return status;
@@ -122,6 +135,8 @@ void read_on_write(struct store *store, const struct store_batch *batch) {
     struct row_cache *rows = usable_rows(store);
     for (uint32_t i = 0; rows != NULL && i < batch->count; i++) {
         const struct store_entry *entry = &batch->entries[i];
+        if (!row_cache_may_have(rows, entry->key))
+            continue;
         struct row_key key = row_cache_key(rows, entry->key);
         if (entry->removed || entry->expires.milliseconds != 0)
             row_cache_forget(rows, key);

@@ -120,6 +120,7 @@ struct read {
     bool gave_summary;
     struct lookup_notes lookups; /* that wait for blocks */
     struct scan_state *scans;    /* null until the first scan */
+    uint32_t scans_used;         /* No later one has ever had a cursor. */
     struct buffer scan_from;     /* what was asked for last */
     uint64_t scan_uses;
     struct store_cursor *cursors; /* that are open, linked */

@@ -95,6 +95,12 @@ static void note_block(struct store *store, const struct table_file *file,
         lookup_notes_locate(&store->read->lookups, query->waiter, query->hash, file->number, block);
 }
 
+static void note_stop(struct store *store, struct table_file *file, const struct query *query,
+                      const struct block_handle *block) {
+    lookup_notes_stop(&store->read->lookups, query->waiter, query->hash, query->version->generation,
+                      file, block);
+}
+
 static bool is_excluded(const struct query *query, const struct table_file *file) {
     return query->note != NULL && lookup_note_excludes(query->note, file->number);
 }
@@ -208,6 +214,8 @@ static enum lookup look_into_block(struct store *store, struct table_file *file,
     struct wall_time expires;
     bool removed;
     *status = fetch_block(store, file, handle, query, &lent);
+    if (*status == STORE_NEED_BLOCK)
+        note_stop(store, file, query, handle);
     if (*status != STORE_OK)
         return LOOKUP_BLOCKED;
     switch (block_find(lent.contents, query->key, value, &removed, &expires)) {
@@ -217,12 +225,13 @@ static enum lookup look_into_block(struct store *store, struct table_file *file,
         struct value_reference reference = value_reference_of(*value);
         if (!has_expired(expires, query->wall) && take_summary(store, query, &reference, value))
             return LOOKUP_FOUND;
-        if (lent.just_read) {
-            note_block(store, file, query, &lent, handle);
+        enum lookup found = follow(store, query, &reference, expires, value, status);
+        if (found == LOOKUP_BLOCKED) {
+            note_stop(store, file, query, handle);
             lookup_notes_refer(&store->read->lookups, query->waiter, query->hash, &reference,
                                expires);
         }
-        return follow(store, query, &reference, expires, value, status);
+        return found;
     }
     case BLOCK_FIND_ABSENT:
         TRACE(store, query, TRACED_MISS, .table = file->number);
@@ -310,9 +319,25 @@ static enum lookup look_into_flushes(struct store *store, const struct version *
     return look_into_runs(store, version, count, query, value, status);
 }
 
+/* Goes on in the table where the lookup has had to wait, if all tables are still the same. */
+static enum lookup resume(struct store *store, const struct query *query, struct bytes *value,
+                          enum store_status *status) {
+    const struct lookup_note *note = query->note;
+    if (note == NULL || note->youngest == NULL || note->generation != query->version->generation ||
+        note->youngest->lost_count > 0 || is_excluded(query, note->youngest))
+        return LOOKUP_UNKNOWN;
+    if (note->value.table != 0)
+        return follow(store, query, &note->value, note->expires, value, status);
+    struct block_handle block = note->block;
+    return look_into_block(store, note->youngest, &block, query, value, status);
+}
+
 static enum lookup look_into_tables(struct store *store, const struct version *version,
                                     const struct query *query, struct bytes *value,
                                     enum store_status *status) {
+    enum lookup resumed = resume(store, query, value, status);
+    if (resumed != LOOKUP_UNKNOWN)
+        return resumed;
     const struct table_query *ahead =
         query->note == NULL ? store_take_prefetched(store, version, query->key, query->hash) : NULL;
     if (ahead != NULL && ahead->file == NULL)

@@ -1,6 +1,7 @@
 /* The next key, for callers that keep no cursor: the store keeps a few, and finds the one that the
  * call continues. */
 #include "engine/base/memory.h"
+#include "engine/base/min_max.h"
 #include "engine/store/read/read_state.h"
 #include "engine/store/store_summary.h"
 
@@ -25,6 +26,7 @@ void store_scans_deinit(struct store *store) {
     }
     memory_release(store->read->scans);
     store->read->scans = NULL;
+    store->read->scans_used = 0;
     buffer_deinit(&store->read->scan_from);
 }
 
@@ -71,6 +73,8 @@ static struct scan_state *choose_scan(struct store *store, struct bytes prefix, 
     if (chosen == NULL)
         chosen = idle != NULL ? idle : waiting;
     drop_scan(chosen);
+    store->read->scans_used =
+        max_u32(store->read->scans_used, (uint32_t)(chosen - store->read->scans) + 1);
     return chosen;
 }
 
@@ -147,7 +151,7 @@ enum store_status store_scan_summaries(struct store *store, struct bytes prefix,
 }
 
 struct bytes store_scan_position(const struct store *store, uint64_t waiter) {
-    for (uint32_t i = 0; store->read->scans != NULL && i < STORE_SCANS_MAX; i++) {
+    for (uint32_t i = 0; i < store->read->scans_used; i++) {
         const struct scan_state *scan = &store->read->scans[i];
         if (scan->waits && scan->waiter == waiter)
             return store_cursor_position(scan->cursor);

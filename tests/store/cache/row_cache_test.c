@@ -143,9 +143,10 @@ static uint64_t block_budget_after_a_start(uint64_t row_budget, struct data_size
 static void blocks_get_room_only_for_what_rows_cannot_hold(void **state) {
     (void)state;
     const uint64_t all = 1 << 30;
-    assert_in_range(block_budget_after_a_start(2 * all, (struct data_size){all, all}), 1, all / 4);
-    assert_true(block_budget_after_a_start(all / 2, (struct data_size){all, all}) > all / 2);
-    assert_true(block_budget_after_a_start(2 * all, (struct data_size){all, 0}) > all);
+    assert_in_range(block_budget_after_a_start(2 * all, (struct data_size){all, all, 0}), 1,
+                    all / 4);
+    assert_true(block_budget_after_a_start(all / 2, (struct data_size){all, all, 0}) > all / 2);
+    assert_true(block_budget_after_a_start(2 * all, (struct data_size){all, 0, 0}) > all);
 }
 
 int main(void) {

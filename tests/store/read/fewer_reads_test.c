@@ -136,6 +136,70 @@ static void a_bad_sector_in_a_window_loses_only_its_values(void **state) {
     assert_in_range(count_by_scan(), KEYS - 5, KEYS - 1);
 }
 
+static void rows_of_large_values_leave_room_for_the_blocks_of_keys(void **state) {
+    (void)state;
+    enum { CACHE = 48 << 10, KEY_BYTES_MIN = 12 };
+    host.config.cache_bytes = CACHE;
+    host.row_percent = 100;
+    write_all_to_tables(LARGE);
+    for (uint32_t key = 0; key < KEYS; key++) {
+        assert_int_equal(store_host_get(&host, key, &(struct bytes){0}), STORE_OK);
+        store_host_pump(&host);
+    }
+    assert_in_range(store_row_figures(host.store).bytes, CACHE / 4, CACHE - KEYS * KEY_BYTES_MIN);
+}
+
+static void flush(void) {
+    struct store_snapshot *snapshot; /* freezes the memtable */
+    assert_int_equal(store_snapshot_acquire(host.store, &snapshot), STORE_OK);
+    store_snapshot_release(snapshot);
+    store_host_pump(&host);
+    while (manual_disk_is_busy(&disk) || store_deadline(host.store).nanoseconds == 0)
+        assert_true(store_host_step(&host));
+    assert_int_equal(figures().frozen_count, 0);
+}
+
+/* The keys below 100 lie in the oldest of several runs. */
+static void write_runs(void) {
+    host.row_percent = 0;
+    write_all_to_tables(LARGE);
+    for (uint32_t run = 0; run < 3; run++) {
+        for (uint32_t key = 100; key < 130; key++)
+            apply((struct store_host_write){.key = key, .size = SMALL});
+        flush();
+    }
+}
+
+static void a_lookup_that_has_waited_asks_no_filter_twice(void **state) {
+    (void)state;
+    write_runs();
+    uint64_t skips[3] = {figures().filter_skips}, blocks = figures().blocks_read;
+    for (uint32_t round = 1; round <= 2; round++) {
+        for (uint32_t key = 0; key < 100; key++)
+            assert_int_equal(store_host_get(&host, key, &(struct bytes){0}), STORE_OK);
+        skips[round] = figures().filter_skips;
+    }
+    assert_true(figures().blocks_read - blocks >= 100 && skips[1] - skips[0] >= 100);
+    assert_int_equal(skips[1] - skips[0], skips[2] - skips[1]);
+}
+
+static void a_lookup_that_has_waited_sees_a_table_that_came_meanwhile(void **state) {
+    (void)state;
+    write_runs();
+    struct buffer name = {0};
+    struct bytes value;
+    uint64_t waiter = host.next_waiter++;
+    store_host_key(1, &name);
+    assert_int_equal(store_get(host.store, buffer_bytes(&name), waiter, &value, &host.effects),
+                     STORE_NEED_BLOCK);
+    apply((struct store_host_write){.key = 1, .size = SMALL});
+    flush();
+    host.next_waiter = waiter;
+    assert_int_equal(store_host_get(&host, 1, &value), STORE_OK);
+    assert_int_equal(value.size, SMALL);
+    buffer_deinit(&name);
+}
+
 static void a_held_log_is_written_once(void **state) {
     (void)state;
     apply((struct store_host_write){.key = 1, .size = SMALL});
@@ -162,6 +226,9 @@ int main(void) {
         TEST(a_scan_finds_damage_behind_rows_and_then_reads_see_it),
         TEST(a_scan_reads_many_values_at_once_and_keeps_few),
         TEST(a_bad_sector_in_a_window_loses_only_its_values),
+        TEST(rows_of_large_values_leave_room_for_the_blocks_of_keys),
+        TEST(a_lookup_that_has_waited_asks_no_filter_twice),
+        TEST(a_lookup_that_has_waited_sees_a_table_that_came_meanwhile),
         TEST(a_held_log_is_written_once),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
