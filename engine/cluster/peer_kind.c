@@ -51,9 +51,14 @@ static bool tells_of_backlog(const struct peer_message *message) {
            (message->flags & PEER_FLAG_BACKLOG) != 0;
 }
 
+static bool lists_by_prefix(const struct peer_message *message) {
+    return message->kind == PEER_LIST && message->payload.size > 3 * sizeof(uint32_t);
+}
+
 uint32_t peer_message_version(const struct peer_message *message) {
     /* Kinds are numbered in the order in which versions have added them. */
     bool is_new = message->kind >= PEER_CENSUS || tells_of_backlog(message) ||
+                  lists_by_prefix(message) ||
                   (message->kind == PEER_READ && (message->flags & PEER_FLAG_DIGEST) != 0);
     uint32_t version = is_new ? PROTOCOL_DEFAULTS : PEER_PROTOCOL_OLDEST;
 #define AS_RAISE(tag, type, member, since)                                                         \

@@ -1,7 +1,8 @@
 /* key_page: the result of OPERATION_LIST: the next keys of the whole cluster, in the store's order.
  *
  * Most keys are settled: all replicas that answered store the same object. Where they differ, only
- * a read can tell whether the key exists.
+ * a read can tell whether the key exists. If the operation has a `value`, the page may leave out
+ * keys whose names do not begin with that.
  *
  *     struct operation next = session_operation(OPERATION_LIST, page->next_key);
  *     next.cursor = page->next_position;

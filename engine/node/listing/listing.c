@@ -31,6 +31,7 @@ struct listing {
     enum listing_phase phase;
     uint64_t map;
     uint32_t to, wanted;
+    struct buffer prefix;
     struct listing_merge merge;
     struct listing_slot *slots; /* by member */
     uint32_t slot_count, awaited;
@@ -43,6 +44,7 @@ struct listing {
 static void destroy(struct listing *listing) {
     listing_merge_deinit(&listing->merge);
     key_range_deinit(&listing->own);
+    buffer_deinit(&listing->prefix);
     if (listing->counting != NULL) {
         census_merge_forget(&listing->counting->merge);
         key_census_deinit(&listing->counting->own);
@@ -177,6 +179,7 @@ static bool send_question(struct node *node, const struct request *request, uint
     buffer_put_u32(&payload, listing->merge.from.position);
     buffer_put_u32(&payload, listing->to);
     buffer_put_u32(&payload, listing->wanted);
+    buffer_append(&payload, buffer_bytes(&listing->prefix));
     struct peer_message message = {.kind = PEER_LIST,
                                    .request = request->number,
                                    .key = buffer_bytes(&listing->merge.from.key),
@@ -348,6 +351,7 @@ bool listing_for_peer(struct node *node, uint32_t member, struct link_id link,
                               .wants_timestamps = message->cutoff != 0};
     range.to = reader_u32(&payload);
     range.wanted = reader_u32(&payload);
+    range.prefix = reader_take(&payload, payload.left);
     if (!reader_finished(&payload) || !key_range_is_valid(node, &range))
         return false;
     struct request *request = accept_question(node, member, link, message);
@@ -380,17 +384,23 @@ static void ask_about(struct node *node, struct request *request, uint32_t keysp
     }
 }
 
+static bool awaits_all(const struct node *node, const struct listing *listing) {
+    return listing->awaited == node->member_places;
+}
+
 /* This node is asked last, because its answer may end the request. */
 static void ask_all(struct node *node, struct request *request) {
     struct listing *listing = request->listing;
     const struct counting *counting = listing->counting;
     struct key_range range = {key_mark_place(&listing->merge.from), listing->to, listing->wanted,
-                              listing->merge.cutoff.value != 0};
+                              listing->merge.cutoff.value != 0, buffer_bytes(&listing->prefix)};
     listing->phase = LISTING_COLLECTING;
     deadlines_set(&node->deadlines, &request->timer, request_halfway(request));
-    for (uint32_t i = 0; i < listing->merge.partitions; i++)
+    for (uint32_t i = 0; i < listing->merge.partitions && !awaits_all(node, listing); i++)
         ask_about(node, request, listing->merge.keyspaces, range.from.position / MERKLE_LEAVES + i);
     for (uint32_t i = 0; counting != NULL && i < node->config.partition_count; i++) {
+        if (awaits_all(node, listing))
+            break;
         if (partition_set_has(&counting->merge.wanted, i))
             ask_about(node, request, counting->merge.keyspaces, i);
     }
@@ -433,6 +443,8 @@ void listing_begin(struct node *node, const struct operation *operation) {
     } else {
         struct key_place from = {(uint32_t)operation->cursor, operation->key};
         listing->wanted = operation->count;
+        if (cluster_allows(node, PROTOCOL_DEFAULTS))
+            buffer_append(&listing->prefix, operation->value);
         listing->to = end_of_range(node, from.position, listing->wanted);
         listing_merge_init(&listing->merge, &(struct key_range){.from = from, .to = listing->to},
                            operation);

@@ -27,6 +27,7 @@ void listing_merge_init(struct listing_merge *merge, const struct key_range *ran
 void listing_merge_deinit(struct listing_merge *merge) {
     buffer_deinit(&merge->from.key);
     buffer_deinit(&merge->end.key);
+    buffer_deinit(&merge->latest);
     buffer_deinit(&merge->entries);
     memory_release(merge->answers);
     memory_release(merge->holed);
@@ -83,7 +84,7 @@ static struct merged_entry next_merged(struct reader *from) {
 /* The next entry of a replica that is asked for, and counts. */
 static struct merged_entry next_listed(const struct node *node, const struct listing_merge *merge,
                                        struct bytes in_sync, struct reader *from) {
-    struct merged_entry next = {.copies = 1};
+    struct merged_entry next = {.copies = merge->latest_copies};
     while (!next.exists && key_range_take_entry(from, &next.entry) &&
            is_before(next.entry.place, key_mark_place(&merge->end))) {
         const struct keyspace *keyspace =
@@ -95,9 +96,13 @@ static struct merged_entry next_listed(const struct node *node, const struct lis
     return next;
 }
 
-static void merge_entries(const struct node *node, struct listing_merge *merge,
-                          struct bytes in_sync, struct reader listed) {
+static void merge_latest(const struct node *node, struct listing_merge *merge) {
+    if (merge->latest_copies == 0)
+        return;
     struct buffer merged = {0};
+    struct reader listed = reader_of(buffer_bytes(&merge->latest));
+    struct bytes in_sync = reader_take(&listed, merge->partitions);
+    CHECK(in_sync.data != NULL);
     struct reader known = reader_of(buffer_bytes(&merge->entries));
     struct merged_entry ours = next_merged(&known);
     struct merged_entry theirs = next_listed(node, merge, in_sync, &listed);
@@ -116,7 +121,7 @@ static void merge_entries(const struct node *node, struct listing_merge *merge,
         if (order == 0 && merge->cutoff.value != 0)
             next.entry.written = timestamp_later(ours.entry.written, theirs.entry.written);
         key_range_put_entry(&merged, &next.entry);
-        buffer_put_u8(&merged, (uint8_t)(next.copies + agree));
+        buffer_put_u8(&merged, (uint8_t)(next.copies + (agree ? theirs.copies : 0)));
         if (order <= 0)
             ours = next_merged(&known);
         if (order >= 0)
@@ -124,6 +129,7 @@ static void merge_entries(const struct node *node, struct listing_merge *merge,
     }
     buffer_deinit(&merge->entries);
     merge->entries = merged;
+    merge->latest_copies = 0;
 }
 
 static void count_holes(const struct node *node, struct listing_merge *merge, uint32_t member,
@@ -144,11 +150,23 @@ bool listing_merge_take(const struct node *node, struct listing_merge *merge, ui
                         struct key_place end, struct bytes list) {
     struct reader entries = reader_of(list);
     struct bytes in_sync = reader_take(&entries, merge->partitions);
-    if (!is_well_formed(merge, end, entries))
+    if (in_sync.data == NULL)
+        return false;
+    bool is_repeated = merge->latest_copies > 0 &&
+                       bytes_equal(list, buffer_bytes(&merge->latest)) &&
+                       key_place_compare(end, key_mark_place(&merge->end)) == 0;
+    if (!is_repeated && !is_self(node, member) && !is_well_formed(merge, end, entries))
         return false;
     if (is_before(end, key_mark_place(&merge->end)))
         key_mark_set(&merge->end, end);
-    merge_entries(node, merge, in_sync, entries);
+    if (!is_repeated) {
+        merge_latest(node, merge);
+        buffer_clear(&merge->latest);
+        buffer_append(&merge->latest, list);
+    }
+    /* Members without a partition of the range send equal empty lists, however many they are. */
+    if (merge->latest_copies < UINT8_MAX)
+        merge->latest_copies++;
     for (uint32_t i = 0; i < merge->partitions; i++) {
         for (uint32_t j = 0; in_sync.data[i] >> j != 0; j++)
             merge->answers[i][j] += in_sync.data[i] >> j & 1;
@@ -221,26 +239,55 @@ static const char *find_gap(const struct node *node, const struct listing_merge 
     return NULL;
 }
 
+/* Keys of one partition follow each other, and mostly have the same keyspace. */
+struct last_quorum {
+    const struct keyspace *keyspace;
+    uint32_t partition;
+    uint8_t r;
+};
+
 static struct paged_key page_key(struct node *node, const struct listing_merge *merge,
-                                 const struct merged_entry *merged) {
+                                 const struct merged_entry *merged, struct last_quorum *last) {
     const struct key_range_entry *entry = &merged->entry;
-    struct placement place =
-        placement_in(node, keyspace_at(node, key_scope_of(name_at(entry->place))),
-                     (uint16_t)(entry->place.position / MERKLE_LEAVES));
-    uint8_t answers = merge->answers[index_of(merge, entry->place)][place.keyspace->key_class];
+    struct key_name name = name_at(entry->place);
+    const struct keyspace *keyspace = keyspace_at(node, key_scope_of(name));
+    uint16_t partition = (uint16_t)(entry->place.position / MERKLE_LEAVES);
+    uint8_t answers = merge->answers[index_of(merge, entry->place)][keyspace->key_class];
+    if (partition != last->partition || keyspace != last->keyspace) {
+        struct placement place = placement_in(node, keyspace, partition);
+        *last = (struct last_quorum){keyspace, partition, answers_needed(node, &place)};
+    }
     bool has_expired =
         entry->deadline != DEADLINE_NONE && node->wall.milliseconds > entry->deadline;
     MARK_IF(node, merged->copies < answers, LISTED_KEY_DIFFERS);
-    return (struct paged_key){.key = name_at(entry->place),
+    return (struct paged_key){.key = name,
                               .state = merged->copies < answers ? PAGED_UNSETTLED
                                        : has_expired            ? PAGED_EXPIRED
                                                                 : PAGED_LIVE,
                               .written =
                                   merge->cutoff.value != 0 ? entry->written : (struct timestamp){0},
-                              .r = answers_needed(node, &place)};
+                              .r = last->r};
+}
+
+static void fill_page(struct node *node, struct listing_merge *merge, struct key_place end) {
+    bool is_one_list = merge->latest_copies > 0;
+    struct reader from = reader_of(buffer_bytes(is_one_list ? &merge->latest : &merge->entries));
+    struct bytes in_sync = reader_take(&from, is_one_list ? merge->partitions : 0);
+    CHECK(!is_one_list || in_sync.data != NULL);
+    struct last_quorum last = {.partition = UINT32_MAX};
+    /* Ends: each round takes an entry. */
+    for (;;) {
+        struct merged_entry next =
+            is_one_list ? next_listed(node, merge, in_sync, &from) : next_merged(&from);
+        if (!next.exists || !is_before(next.entry.place, end))
+            return;
+        *LIST_ADD(&merge->of_page) = page_key(node, merge, &next, &last);
+    }
 }
 
 bool listing_merge_page(struct node *node, struct listing_merge *merge, struct key_page *page) {
+    if (merge->entries.size > 0 || merge->latest.size >= MERGED_BYTES_MAX)
+        merge_latest(node, merge);
     struct key_place end = key_mark_place(&merge->end);
     const char *gap = NULL;
     for (uint32_t i = 0; i < merge->partitions && i <= index_of(merge, end); i++) {
@@ -254,10 +301,7 @@ bool listing_merge_page(struct node *node, struct listing_merge *merge, struct k
         end = (struct key_place){.position = (first_partition(merge) + i) * MERKLE_LEAVES};
         break;
     }
-    struct reader entries = reader_of(buffer_bytes(&merge->entries));
-    for (struct merged_entry next = next_merged(&entries);
-         next.exists && is_before(next.entry.place, end); next = next_merged(&entries))
-        *LIST_ADD(&merge->of_page) = page_key(node, merge, &next);
+    fill_page(node, merge, end);
     *page =
         (struct key_page){.keys = merge->of_page.items,
                           .count = merge->of_page.count,

@@ -33,6 +33,9 @@ struct listing_merge {
     uint8_t (*holed)[NODE_KEYSPACES_MAX];
     struct timestamp cutoff;
     bool may_miss_hints;
+    /* Mostly all replicas send the same list, so it is merged only when another one comes. */
+    struct buffer latest;
+    uint8_t latest_copies;
     struct buffer entries;             /* each followed by how many replicas have just this */
     LIST_OF(struct paged_key) of_page; /* borrowed by the page */
 };

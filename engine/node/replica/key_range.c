@@ -80,6 +80,7 @@ void key_range_begin(struct node *node, struct key_range_walk *walk,
     entry_key_leaf_prefix((uint16_t)walk->first_partition, (uint8_t)range->from.position,
                           &walk->entry);
     buffer_append(&walk->entry, range->from.key);
+    buffer_append(&walk->prefix, range->prefix);
     for (uint32_t i = 0; i < key_range_partitions(range); i++)
         buffer_put_u8(&walk->list,
                       key_range_classes_in_sync(node, (uint16_t)(walk->first_partition + i)));
@@ -88,6 +89,7 @@ void key_range_begin(struct node *node, struct key_range_walk *walk,
 void key_range_deinit(struct key_range_walk *walk) {
     buffer_deinit(&walk->at.key);
     buffer_deinit(&walk->entry);
+    buffer_deinit(&walk->prefix);
     buffer_deinit(&walk->list);
 }
 
@@ -110,11 +112,12 @@ static void take_object(struct node *node, struct key_range_walk *walk, struct k
         object_view(&object, (struct wall_time){0}, &view);
         if (view.value_count == 0)
             return;
-        entry.digest = object_digest_hashed(&object, hash64(place.key));
-        if (walk->wants_timestamps)
+        if (walk->wants_timestamps) {
             entry.written = written_at(node, place, &object);
-        else
+        } else {
+            entry.digest = object_digest_hashed(&object, hash64(place.key));
             entry.deadline = view.deadline;
+        }
     } else {
         replica_note_unreadable(node, encoded);
     }
@@ -169,7 +172,9 @@ enum store_status key_range_continue(struct node *node, struct key_range_walk *w
                                   full_key_stored(key.key)};
         if (ends_before(node, walk, place))
             return STORE_OK;
-        take_object(node, walk, place, stored.value);
+        if (walk->prefix.size == 0 ||
+            bytes_start_with(full_key_split(key.key).name, buffer_bytes(&walk->prefix)))
+            take_object(node, walk, place, stored.value);
         walk->examined++;
         walk->at.position = place.position;
         buffer_clear(&walk->entry);

@@ -6,7 +6,7 @@
  * `in_sync` has a bit for each class of keys for which a read would count this replica. Entries
  * are in the store's order. They are the objects with a value, expired or not: the node that
  * answers the client judges the deadline, as it does for a read. A flush asks for each key's
- * timestamp in place of its deadline.
+ * timestamp in place of its deadline, and gets no digests.
  *
  *     key_range_begin(node, &walk, &range);
  *     if (key_range_continue(node, &walk, waiter) == STORE_OK)      // else perhaps NEED_BLOCK
@@ -43,6 +43,7 @@ struct key_range {
     uint32_t to;     /* the first position behind it */
     uint32_t wanted; /* a list may end at the first leaf that begins after so many keys */
     bool wants_timestamps;
+    struct bytes prefix; /* of the names of the keys that are listed */
 };
 
 struct key_range_entry {
@@ -60,7 +61,7 @@ struct key_range_walk {
     bool wants_timestamps;
     struct instant until;
     struct buffer entry; /* `at` as a key of the store */
-    struct buffer list;
+    struct buffer prefix, list;
 };
 
 int key_place_compare(struct key_place left, struct key_place right);

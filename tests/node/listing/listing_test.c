@@ -3,6 +3,8 @@
 
 #include "engine/cluster/peer_message.h"
 #include "engine/data/merkle.h"
+#include "engine/node/core/core.h"
+#include "engine/node/replica/key_range.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -183,6 +185,23 @@ static void options_are_those_of_redis(void **state) {
     assert_true(begins_with(ASK(0, "SCAN", "8000000"), "-REFUSED"));
     assert_string_equal(ASK(0, "FLUSHDB", "NOW"), "-ERR syntax error");
     expect_keys(3, 0, KEYS);
+}
+
+static void a_replica_lists_only_the_names_with_the_prefix(void **state) {
+    (void)state;
+    start_with_keys(3);
+    assert_string_equal(ASK(0, "SELECT", "1"), "+OK");
+    write_keys(0, "SET", 11, 13);
+    assert_string_equal(ASK(0, "KEYS", "key:11*"), "[key:11;]");
+    struct node *node = small_cluster_node(cluster, 1);
+    struct key_range range = {.to = node->config.partition_count * MERKLE_LEAVES,
+                              .wanted = KEYS,
+                              .prefix = bytes_of_text("key:11")};
+    struct key_range_walk walk;
+    key_range_begin(node, &walk, &range);
+    assert_int_equal(key_range_continue(node, &walk, 1), STORE_OK);
+    assert_int_equal(walk.found, 12); /* 11 in both databases, and 110 to 119 */
+    key_range_deinit(&walk);
 }
 
 static void held_stays_with_the_node(void **state) {
@@ -398,6 +417,7 @@ int main(void) {
         TEST(keys_of_other_databases_do_not_fill_a_page),
         TEST(a_flush_outlasts_its_client_and_deletes_that_fail),
         TEST(options_are_those_of_redis),
+        TEST(a_replica_lists_only_the_names_with_the_prefix),
         TEST(held_stays_with_the_node),
         TEST(a_replica_that_is_behind_hides_no_key_and_shows_no_deleted_one),
         TEST(too_few_replicas_fail_the_walk),

@@ -299,6 +299,9 @@ static void submit_page(struct session *session, struct key_walk *walk) {
         key_walk_keyspaces(session, &(struct walk_plan){.purpose = walk->purpose,
                                                         .pattern = buffer_bytes(&walk->pattern),
                                                         .databases = walk->databases});
+    /* A SCAN counts the keys that it passes over. */
+    if (walk->purpose == WALK_KEYS && walk->pattern.size <= GLOB_BYTES_MAX)
+        page.value = glob_prefix(buffer_bytes(&walk->pattern));
     page.yields = walk->has_page;
     walk->under_way++;
     session_submit(session, walk->sequence, INDEX_OF_PAGE, &page);
