@@ -21,10 +21,16 @@
 
 struct node;
 
+/* Mostly all replicas give the same one. */
+struct census_answer {
+    struct buffer census;
+    uint32_t copies;
+};
+
 struct census_merge {
     struct partition_set wanted;
     uint32_t keyspaces; /* a bit for each of the node's that is asked for */
-    LIST_OF(struct buffer) answers;
+    LIST_OF(struct census_answer) answers;
 };
 
 void census_merge_init(struct census_merge *merge, const struct partition_set *wanted,

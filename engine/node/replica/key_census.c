@@ -4,9 +4,11 @@
 #include "engine/base/min_max.h"
 #include "engine/data/entry_key.h"
 #include "engine/node/replica/replica_state.h"
+#include "engine/store/store_prefetch.h"
 
 /* A lookup costs as much as a walk over several keys. */
 enum { ENTRIES_IN_STEP = 1024, KEYS_FOR_EACH_ENTRY = 8 };
+enum { PAGES_AHEAD = 8 }; /* Each tree's counts lie in memory of their own. */
 
 void key_census_begin(struct node *node, struct key_census *census,
                       const struct partition_set *wanted, struct wall_time wall) {
@@ -98,16 +100,18 @@ struct tree_counts {
     int64_t counts[DATABASES_MAX];
 };
 
-static struct tree_counts stored_counts(const struct node *node, uint32_t key_class,
-                                        uint32_t partition) {
+static void read_counts(const struct node *node, uint32_t key_class, uint32_t partition,
+                        struct tree_counts *tree) {
     uint32_t page = key_class * node->config.partition_count + partition;
+    if (partition + PAGES_AHEAD < node->config.partition_count)
+        store_prefetch_subtotals(node->store, page + PAGES_AHEAD);
     const int64_t *counts = store_subtotals(node->store, page);
-    struct tree_counts tree = {.is_known =
-                                   counts != NULL && !recount_is_due(node, (uint16_t)partition),
-                               .digest = store_page_digest(node->store, page)};
-    if (tree.is_known)
-        memcpy(tree.counts, counts, sizeof tree.counts);
-    return tree;
+    tree->is_known = counts != NULL && !recount_is_due(node, (uint16_t)partition);
+    tree->digest = store_page_digest(node->store, page);
+    if (counts != NULL)
+        memcpy(tree->counts, counts, sizeof tree->counts);
+    else
+        memset(tree->counts, 0, sizeof tree->counts);
 }
 
 static void subtract(struct node *node, const struct expired_key *key, struct tree_counts *tree) {
@@ -120,12 +124,14 @@ static void subtract(struct node *node, const struct expired_key *key, struct tr
 
 /* False, and nothing is appended, when the counts are not known or cannot be right. */
 static bool put_tree(const struct tree_counts *tree, struct buffer *to) {
-    uint32_t databases = 0;
-    for (uint32_t i = 0; i < DATABASES_MAX; i++) {
-        if (!tree->is_known || tree->counts[i] < 0)
-            return false;
+    uint64_t others = 0; /* Mostly only database 0 has keys. */
+    for (uint32_t i = 1; i < DATABASES_MAX; i++)
+        others |= (uint64_t)tree->counts[i];
+    if (!tree->is_known || tree->counts[0] < 0 || others > INT64_MAX)
+        return false;
+    uint32_t databases = tree->counts[0] > 0;
+    for (uint32_t i = 1; others != 0 && i < DATABASES_MAX; i++)
         databases |= (uint32_t)(tree->counts[i] > 0) << i;
-    }
     buffer_put_u64(to, tree->digest);
     buffer_put_varint(to, databases);
     for (uint32_t i = 0; databases >> i != 0; i++) {
@@ -151,7 +157,8 @@ static void put_partition(struct node *node, struct key_census *census, uint32_t
     for (uint32_t i = 0; chains != NULL && in_sync >> i != 0; i++) {
         if ((in_sync >> i & 1) == 0)
             continue;
-        struct tree_counts tree = stored_counts(node, i, partition);
+        struct tree_counts tree;
+        read_counts(node, i, partition, &tree);
         for (uint32_t at = chains->first[partition]; at != 0; at = chains->next[at]) {
             if (census->expired.items[at - 1].key_class == i)
                 subtract(node, &census->expired.items[at - 1], &tree);
@@ -203,28 +210,28 @@ enum store_status key_census_continue(struct node *node, struct key_census *cens
 
 /* --- reading an answer ------------------------------------------------------------------------ */
 
-static void take_tree(struct reader *from, uint64_t counts[DATABASES_MAX]) {
-    (void)reader_u64(from);
+/* `counts` may be null. */
+static inline void take_tree(struct reader *from, uint64_t counts[DATABASES_MAX]) {
+    (void)reader_take(from, sizeof(uint64_t));
     uint64_t databases = reader_varint(from);
     from->failed |= databases > DATABASES_ALL;
     for (uint32_t i = 0; !from->failed && databases >> i != 0; i++) {
-        if (databases_have((uint32_t)databases, i))
-            counts[i] += reader_varint(from);
+        uint64_t count = databases_have((uint32_t)databases, i) ? reader_varint(from) : 0;
+        if (counts != NULL)
+            counts[i] += count;
     }
 }
 
-struct census_item key_census_take_item(struct reader *from) {
-    struct census_item item = {.in_sync = reader_u8(from)};
-    item.counted = item.in_sync != 0 ? reader_u8(from) : 0;
-    from->failed |= (item.counted & ~item.in_sync) != 0 || item.in_sync >> KEY_CLASSES != 0;
-    for (uint32_t i = 0; !from->failed && item.counted >> i != 0; i++) {
-        if ((item.counted >> i & 1) == 0)
-            continue;
+void key_census_take_item(struct reader *from, struct census_item *item) {
+    item->in_sync = reader_u8(from);
+    item->counted = item->in_sync != 0 ? reader_u8(from) : 0;
+    from->failed |= (item->counted & ~item->in_sync) != 0 || item->in_sync >> KEY_CLASSES != 0;
+    for (uint32_t i = 0; !from->failed && item->in_sync >> i != 0; i++) {
         struct reader before = *from;
-        take_tree(from, (uint64_t[DATABASES_MAX]){0});
-        item.trees[i] = bytes_of(before.data, before.left - from->left);
+        if ((item->counted >> i & 1) != 0)
+            take_tree(from, NULL);
+        item->trees[i] = bytes_of(before.data, before.left - from->left);
     }
-    return item;
 }
 
 void key_census_add_tree(struct bytes tree, uint64_t counts[DATABASES_MAX]) {

@@ -47,7 +47,7 @@ struct key_census {
 /* One partition of a census. */
 struct census_item {
     uint8_t in_sync, counted;
-    struct bytes trees[KEY_CLASSES]; /* Those of replicas with the same keys are equal. */
+    struct bytes trees[KEY_CLASSES]; /* of `in_sync` only; equal where the keys are */
 };
 
 void key_census_begin(struct node *node, struct key_census *census,
@@ -59,7 +59,7 @@ MUST_USE enum store_status key_census_continue(struct node *node, struct key_cen
 void key_census_deinit(struct key_census *census);
 
 /* The reader fails on what is no partition of a census. */
-struct census_item key_census_take_item(struct reader *from);
+void key_census_take_item(struct reader *from, struct census_item *item);
 /* Adds the counts of a tree that key_census_take_item() has given. */
 void key_census_add_tree(struct bytes tree, uint64_t counts[DATABASES_MAX]);
 
