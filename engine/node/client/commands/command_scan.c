@@ -11,7 +11,8 @@
 #include "engine/node/client/commands/key_walk.h"
 #include "engine/redis/glob.h"
 
-enum { SCAN_COUNT_DEFAULT = 10, SCAN_COUNT_MAX = 1000 };
+/* A page costs a round to all replicas, so it is larger than in Redis. */
+enum { SCAN_COUNT_DEFAULT = 100, SCAN_COUNT_MAX = 1000 };
 
 /* A cursor of the cluster is this plus a position, which is never 0. Those of HELD are not greater
  * than it. */
