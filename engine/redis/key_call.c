@@ -83,10 +83,11 @@ struct collection *key_call_edit(struct key_call *call, enum value_type type) {
 
 /* The index is left out where the limit has no room for it. */
 static const char *store_fields(struct key_call *call) {
+    enum { GROWTH_BYTES = 512 }; /* Otherwise the last fields would move the buffer. */
     struct key_runner *runner = call->runner;
     const struct collection *fields = field_list_all(&runner->fields);
     struct buffer encoded = {0};
-    (void)buffer_reserve(&encoded, key_call_value(call).size);
+    (void)buffer_reserve(&encoded, key_call_value(call).size + GROWTH_BYTES);
     if (runner->terms.may_index && fields->count >= COLLECTION_INDEXED_FIELDS_MIN)
         collection_encode_indexed(fields, &encoded);
     if (encoded.size == 0 || encoded.size > runner->terms.value_bytes_max) {

@@ -1,5 +1,6 @@
 #include "engine/data/object/collection.h"
 
+#include "engine/base/min_max.h"
 #include "engine/base/text.h"
 
 enum { SCORE_BYTES_MAX = sizeof "-1.7976931348623157e+308" - 1 };
@@ -31,10 +32,25 @@ struct collection_index collection_index_of(struct bytes encoded) {
     return index;
 }
 
-static inline struct collection_field take_field(struct reader *reader, enum value_type type) {
-    struct collection_field field = {.name = reader_take(reader, reader_varint(reader))};
+/* Only the rare path takes the reader's address, so a loop keeps its reader in registers. */
+static inline struct bytes take_word(struct reader *reader) {
+    if (reader->failed || reader->left == 0 || *reader->data >= min_u64(0x80, reader->left)) {
+        struct reader copy = *reader;
+        struct bytes word = reader_bytes(&copy);
+        *reader = copy;
+        return word;
+    }
+    struct bytes word = bytes_of(reader->data + 1, *reader->data);
+    reader->data += 1 + word.size;
+    reader->left -= 1 + word.size;
+    return word;
+}
+
+__attribute__((always_inline)) static inline struct collection_field
+take_field(struct reader *reader, enum value_type type) {
+    struct collection_field field = {.name = take_word(reader)};
     if (type != VALUE_SET)
-        field.value = reader_take(reader, reader_varint(reader));
+        field.value = take_word(reader);
     reader->failed |= type == VALUE_ZSET && field.value.size > SCORE_BYTES_MAX;
     return reader->failed ? (struct collection_field){0} : field;
 }
@@ -82,17 +98,44 @@ uint32_t collection_block_of(const struct collection_index *index, struct bytes 
 
 /* --- encoding --------------------------------------------------------------------------------- */
 
-static inline void put_field(const struct collection *collection, uint32_t index,
-                             struct buffer *to) {
-    buffer_put_bytes(to, collection->items[index].name);
-    if (collection_has_values(collection))
-        buffer_put_bytes(to, collection->items[index].value);
+/* Most words are shorter than a call of memcpy() is worth. */
+static inline uint8_t *put_word(uint8_t *at, struct bytes word) {
+    at = varint_put(at, word.size);
+    if (word.size > 2 * sizeof(uint32_t)) {
+        memcpy(at, word.data, word.size);
+    } else if (word.size >= sizeof(uint32_t)) {
+        size_t last = word.size - sizeof(uint32_t);
+        store_u32(at, load_u32(word.data));
+        store_u32(at + last, load_u32(word.data + last));
+    } else if (word.size > 0) {
+        at[0] = word.data[0];
+        at[word.size / 2] = word.data[word.size / 2];
+        at[word.size - 1] = word.data[word.size - 1];
+    }
+    return at + word.size;
+}
+
+static void put_block(const struct collection *collection, uint32_t block, struct buffer *to) {
+    uint32_t first = block * COLLECTION_BLOCK_FIELDS;
+    uint32_t count = min_u32(COLLECTION_BLOCK_FIELDS, collection->count - first);
+    const struct collection_field *fields = &collection->items[first];
+    bool has_values = collection_has_values(collection);
+    size_t most = (size_t)count * 2 * VARINT_BYTES_MAX;
+    for (uint32_t i = 0; i < count; i++)
+        most += fields[i].name.size + fields[i].value.size;
+    uint8_t *at = buffer_reserve(to, most);
+    for (uint32_t i = 0; i < count; i++) {
+        at = put_word(at, fields[i].name);
+        if (has_values)
+            at = put_word(at, fields[i].value);
+    }
+    to->size = (size_t)(at - to->data);
 }
 
 void collection_encode(const struct collection *collection, struct buffer *to) {
     buffer_put_u8(to, (uint8_t)collection->type);
-    for (uint32_t i = 0; i < collection->count; i++)
-        put_field(collection, i, to);
+    for (uint32_t block = 0; block < collection_blocks(collection->count); block++)
+        put_block(collection, block, to);
 }
 
 void collection_encode_indexed(const struct collection *collection, struct buffer *to) {
@@ -103,12 +146,9 @@ void collection_encode_indexed(const struct collection *collection, struct buffe
     for (uint32_t block = 0; block < collection_blocks(collection->count); block++)
         buffer_put_u32(to, 0);
     size_t fields = to->size;
-    for (uint32_t i = 0; i < collection->count; i++) {
-        if (i % COLLECTION_BLOCK_FIELDS == 0) {
-            store_u32(to->data + offsets, (uint32_t)(to->size - fields));
-            offsets += sizeof(uint32_t);
-        }
-        put_field(collection, i, to);
+    for (uint32_t block = 0; block < collection_blocks(collection->count); block++) {
+        store_u32(to->data + offsets + block * sizeof(uint32_t), (uint32_t)(to->size - fields));
+        put_block(collection, block, to);
     }
 }
 

@@ -33,6 +33,30 @@ static void a_collection_has_the_bytes_of_the_format_in_whatever_order_it_was_ma
     LIST_DEINIT(&fields);
 }
 
+static void words_of_any_length_are_decoded_as_they_were_encoded(void **state) {
+    (void)state;
+    enum { FIELDS = 140 };
+    uint8_t noise[2 * FIELDS];
+    for (uint32_t i = 0; i < sizeof noise; i++)
+        noise[i] = (uint8_t)(i * 37 + 1);
+    struct collection fields = {.type = VALUE_HASH}, decoded = {0};
+    struct buffer encoded = {0};
+    for (uint32_t i = 0; i < FIELDS; i++)
+        *LIST_ADD(&fields) =
+            (struct collection_field){bytes_of(noise, i), bytes_of(noise + i, FIELDS - i)};
+    collection_encode_indexed(&fields, &encoded);
+    for (uint32_t missing = 0; missing <= 1; missing++) {
+        collection_decode(&decoded, VALUE_HASH, bytes_of(encoded.data, encoded.size - missing));
+        assert_int_equal(decoded.count, FIELDS - missing);
+        for (uint32_t i = 0; i < decoded.count; i++)
+            assert_true(bytes_equal(decoded.items[i].name, fields.items[i].name) &&
+                        bytes_equal(decoded.items[i].value, fields.items[i].value));
+    }
+    buffer_deinit(&encoded);
+    LIST_DEINIT(&fields);
+    LIST_DEINIT(&decoded);
+}
+
 static struct object object, other;
 
 static void write_collection(struct object *to, const char *value, struct buffer *encoded) {
@@ -91,6 +115,7 @@ static void a_collection_that_is_shed_or_deleted_is_still_a_valid_object(void **
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_collection_has_the_bytes_of_the_format_in_whatever_order_it_was_made),
+        cmocka_unit_test(words_of_any_length_are_decoded_as_they_were_encoded),
         cmocka_unit_test(an_object_keeps_the_type),
         cmocka_unit_test(a_collection_that_is_shed_or_deleted_is_still_a_valid_object),
     };
