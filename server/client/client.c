@@ -1,5 +1,6 @@
 #include "server/client/client.h"
 
+#include "engine/redis/resp.h"
 #include "server/client/client_tls.h"
 
 #include <errno.h>
@@ -111,6 +112,18 @@ bool client_claim_reserve(struct client *client) {
 }
 
 /* --- asking ----------------------------------------------------------------------------------- */
+
+void client_append(struct client *client, const char *command, struct bytes key,
+                   const char *option) {
+    struct buffer text = {0};
+    resp_put_array(&text, option != NULL ? 3 : 2);
+    resp_put_text(&text, command);
+    resp_put_bulk(&text, key);
+    if (option != NULL)
+        resp_put_text(&text, option);
+    (void)redisAppendFormattedCommand(client->connection, (const char *)text.data, text.size);
+    buffer_deinit(&text);
+}
 
 redisReply *client_receive(struct client *client) {
     void *received = NULL;

@@ -61,6 +61,10 @@ bool client_open(struct client *client, const struct client_options *options);
 bool client_claim_reserve(struct client *client);
 void client_close(struct client *client);
 
+/* Adds a command on one key to a pipeline, several times as quickly as redisAppendCommand(). The
+ * option may be null. */
+void client_append(struct client *client, const char *command, struct bytes key,
+                   const char *option);
 /* Returns the next reply, or null for an error. If no reply comes, also closes the connection. */
 redisReply *client_receive(struct client *client);
 /* Both send a command and return its reply. The command is in the format of redisCommand(), or an

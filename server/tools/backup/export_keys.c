@@ -178,12 +178,12 @@ static struct key_name key_of(const struct export *export, const struct wanted *
 /* Between two reads a connection is in database 0. After a SELECT that it refuses, a node refuses
  * the read too. */
 /* One read gives values and deadline, so that no write comes between them. */
-static void send_read(redisContext *connection, struct key_name key) {
+static void send_read(struct client *node, struct key_name key) {
     if (key.database != 0)
-        (void)redisAppendCommand(connection, "SELECT %u", key.database);
-    (void)redisAppendCommand(connection, "DGET %b EXPIRY", key.name.data, key.name.size);
+        (void)redisAppendCommand(node->connection, "SELECT %u", key.database);
+    client_append(node, "DGET", key.name, "EXPIRY");
     if (key.database != 0)
-        (void)redisAppendCommand(connection, "SELECT 0");
+        (void)redisAppendCommand(node->connection, "SELECT 0");
 }
 
 static redisReply *receive_read(struct client *node, struct key_name key) {
@@ -226,9 +226,9 @@ static bool take_values(struct export *export, bool is_pipelined) {
 static bool export_batch(struct export *export) {
     for (uint32_t i = 0; i < export->batch.count; i++) {
         const struct wanted *wanted = &export->batch.items[i];
-        redisContext *connection = export->links->items[wanted->member].node.connection;
-        if (connection != NULL)
-            send_read(connection, key_of(export, wanted));
+        struct client *node = &export->links->items[wanted->member].node;
+        if (node->connection != NULL)
+            send_read(node, key_of(export, wanted));
     }
     bool is_done = take_values(export, true) && take_values(export, false);
     export->batch.count = 0;

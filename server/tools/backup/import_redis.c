@@ -1,4 +1,4 @@
-/* Import from a running Redis: SCAN, then the type, expiry and length of each key, then the
+/* Import from a running Redis: SCAN, then the length, type and expiry of each key, then the
  * values of those that fit. Of a Redis Cluster, every master is scanned. Nothing is written to
  * Redis. */
 #include "engine/redis/resp.h"
@@ -57,41 +57,68 @@ static uint64_t deadline_of(struct import *import, struct bytes key, long long m
     return 0;
 }
 
-/* Reads the replies to TYPE, PTTL and STRLEN. */
+static void append(struct member_link *redis, const char *command, const redisReply *key) {
+    client_append(&redis->node, command, reply_bytes(key), NULL);
+}
+
+/* The size stays 0 unless the key is a string. */
+static bool take_length(struct member_link *redis, struct examined *examined) {
+    redisReply *length = client_receive(&redis->node);
+    if (length == NULL)
+        return is_wrong_type(redis) || member_link_complain(redis);
+    examined->size = length->integer;
+    freeReplyObject(length);
+    return true;
+}
+
+/* Reads the replies to TYPE, if the key has no length, and to PTTL. */
 static bool examine(struct import *import, struct member_link *redis, struct bytes key,
                     struct examined *examined) {
-    redisReply *type = client_receive(&redis->node);
+    redisReply *told = examined->size > 0 ? NULL : client_receive(&redis->node);
+    const char *type = examined->size > 0 ? "string" : told != NULL ? told->str : NULL;
     redisReply *ttl = type == NULL ? NULL : client_receive(&redis->node);
-    redisReply *length = ttl == NULL ? NULL : client_receive(&redis->node);
-    bool is_read = ttl != NULL && type->str != NULL && (length != NULL || is_wrong_type(redis));
-    examined->size = length == NULL ? 0 : length->integer;
-    if (is_read && is_wanted(import, key, type->str, examined->size)) {
-        examined->type = value_type_named(reply_bytes(type));
+    bool is_read = ttl != NULL;
+    if (is_read && is_wanted(import, key, type, examined->size)) {
+        examined->type = value_type_named(bytes_of_text(type));
         examined->deadline = deadline_of(import, key, ttl->integer);
     } else {
         examined->size = -1;
     }
-    freeReplyObject(type);
+    freeReplyObject(told);
     freeReplyObject(ttl);
-    freeReplyObject(length);
     return is_read || member_link_complain(redis);
 }
 
-static void append(struct member_link *redis, const char *command, const redisReply *key) {
-    (void)redisAppendCommand(redis->node.connection, "%s %b", command, key->str, key->len);
+static bool examine_all(struct import *import, struct member_link *redis, const redisReply *keys,
+                        struct examined *examined) {
+    bool is_done = true;
+    for (size_t i = 0; i < keys->elements; i++)
+        append(redis, "STRLEN", keys->element[i]);
+    for (size_t i = 0; is_done && i < keys->elements; i++)
+        is_done = take_length(redis, &examined[i]);
+    for (size_t i = 0; is_done && i < keys->elements; i++) {
+        if (examined[i].size <= 0)
+            append(redis, "TYPE", keys->element[i]);
+        append(redis, "PTTL", keys->element[i]);
+    }
+    for (size_t i = 0; is_done && i < keys->elements; i++)
+        is_done = examine(import, redis, reply_bytes(keys->element[i]), &examined[i]);
+    return is_done;
 }
 
 static const struct {
     const char *whole, *count, *scan;
 } READS[VALUE_TYPES] = {
-    [VALUE_STRING] = {.whole = "GET %b"},
     [VALUE_HASH] = {"HGETALL %b", "HLEN", "HSCAN"},
     [VALUE_SET] = {"SMEMBERS %b", "SCARD", "SSCAN"},
     [VALUE_ZSET] = {"ZRANGE %b 0 -1 WITHSCORES", "ZCARD", "ZSCAN"},
 };
 
 static void ask_for_whole(struct member_link *redis, enum value_type type, const redisReply *key) {
-    (void)redisAppendCommand(redis->node.connection, READS[type].whole, key->str, key->len);
+    if (type == VALUE_STRING)
+        append(redis, "GET", key);
+    else
+        (void)redisAppendCommand(redis->node.connection, READS[type].whole, key->str, key->len);
 }
 
 static bool is_collection(const struct examined *examined) {
@@ -316,16 +343,9 @@ static bool fetch_batch(struct batch *batch, size_t most) {
 }
 
 static bool import_keys(struct import *import, struct member_link *redis, const redisReply *keys) {
-    for (size_t i = 0; i < keys->elements; i++) {
-        append(redis, "TYPE", keys->element[i]);
-        append(redis, "PTTL", keys->element[i]);
-        append(redis, "STRLEN", keys->element[i]);
-    }
     struct examined *examined = memory_allocate_zeroed(keys->elements, sizeof *examined);
-    bool is_done = true;
-    for (size_t i = 0; is_done && i < keys->elements; i++)
-        is_done = examine(import, redis, reply_bytes(keys->element[i]), &examined[i]);
-    is_done = is_done && measure_collections(import, redis, keys, examined);
+    bool is_done = examine_all(import, redis, keys, examined) &&
+                   measure_collections(import, redis, keys, examined);
     for (size_t first = 0; is_done && first < keys->elements;) {
         struct batch batch = {.import = import,
                               .redis = redis,

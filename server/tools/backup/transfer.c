@@ -57,8 +57,12 @@ bool transfer_say_errno(const char *path) {
 
 struct transfer transfer_begin(const char *verb, enum transfer_unit unit, uint64_t total) {
     uint64_t now = change_milliseconds_now();
-    return (struct transfer){
-        .verb = verb, .unit = unit, .total = total, .began = now, .shown = now};
+    return (struct transfer){.verb = verb,
+                             .unit = unit,
+                             .total = total,
+                             .began = now,
+                             .shown = now,
+                             .is_on_terminal = isatty(STDERR_FILENO) == 1};
 }
 
 static struct amount amount_of(const struct transfer *transfer, uint64_t count) {
@@ -71,10 +75,8 @@ static struct amount amount_of(const struct transfer *transfer, uint64_t count) 
 void transfer_advance(struct transfer *transfer, uint64_t amount) {
     transfer->done += amount;
     uint64_t now = change_milliseconds_now();
-    if (now - transfer->shown < TERMINAL_MILLISECONDS)
-        return;
-    bool is_terminal = isatty(STDERR_FILENO) == 1;
-    if (!is_terminal && now - transfer->shown < LOG_MILLISECONDS)
+    bool is_terminal = transfer->is_on_terminal;
+    if (now - transfer->shown < (is_terminal ? TERMINAL_MILLISECONDS : LOG_MILLISECONDS))
         return;
     transfer->shown = now;
     transfer->line_is_open = is_terminal;

@@ -36,7 +36,7 @@ struct transfer {
     uint64_t done, total;  /* total 0: not known */
     uint64_t began, shown; /* milliseconds */
     uint8_t database;      /* of the keys that are named now */
-    bool line_is_open;
+    bool is_on_terminal, line_is_open;
     uint64_t named[NAMED_KIND_COUNT];
     bool lacks_keys; /* some keys are missing that cannot be read, and so cannot be named */
 };
