@@ -12,6 +12,7 @@
 #include "engine/base/min_max.h"
 #include "server/last_words.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
 #include <stdlib.h>
@@ -39,6 +40,7 @@ struct host_read {
     struct host *host;
     struct store_file *file; /* acquired */
     uint64_t ticket;
+    uint32_t tries; /* without waiting */
 };
 
 static void complete(struct host *host, uint64_t ticket, enum disk_status status,
@@ -277,18 +279,19 @@ static void perform_remove(struct host *host, const struct effect *effect) {
     complete(host, effect->ticket, status, (struct buffer){0});
 }
 
-/* Reads at once what is in the page cache: most reads never leave the loop's thread. */
-static bool read_without_waiting(struct host *host, const struct effect *effect, int descriptor) {
-    struct buffer bytes = {0};
-    struct iovec part = {.iov_base = buffer_reserve(&bytes, effect->size), .iov_len = effect->size};
-    ssize_t got = preadv2(descriptor, &part, 1, (off_t)effect->offset, RWF_NOWAIT);
-    if (got < 0 || (uint64_t)got != effect->size) {
-        buffer_deinit(&bytes);
-        return false;
-    }
-    bytes.size = (size_t)got;
-    complete(host, effect->ticket, DISK_OK, bytes);
-    return true;
+enum quick_read { READ_IS_DONE, READ_HAS_BEGUN, READ_NEEDS_THREAD };
+
+/* Reads at once what is in the page cache: most reads never leave the loop's thread. Linux asks the
+ * disk for what is missing there, although it does not wait. */
+static enum quick_read read_without_waiting(struct pool_read *read) {
+    struct iovec part = {.iov_base = buffer_reserve(&read->bytes, read->size),
+                         .iov_len = read->size};
+    ssize_t got = preadv2(read->descriptor, &part, 1, (off_t)read->offset, RWF_NOWAIT);
+    if (got < 0 || (uint64_t)got != read->size)
+        return got > 0 || (got < 0 && errno == EAGAIN) ? READ_HAS_BEGUN : READ_NEEDS_THREAD;
+    read->bytes.size = (size_t)got;
+    read->status = DISK_OK;
+    return READ_IS_DONE;
 }
 
 void host_end_read(struct pool_read *read) {
@@ -298,11 +301,30 @@ void host_end_read(struct pool_read *read) {
     memory_release(ended);
 }
 
-static void start_read(struct host *host, const struct effect *effect, struct store_file *file) {
-    if (!effect->is_uncached && read_without_waiting(host, effect, file->descriptor)) {
-        store_directory_release(&host->directory, file);
-        return;
+/* A thread that sleeps for a read costs a third as much again as the request. On a busy node, a
+ * fast disk has mostly answered by the next turn. Returns true while the read waits for that. */
+static bool try_read(struct host *host, struct host_read *read) {
+    enum quick_read result =
+        read->read.is_uncached ? READ_NEEDS_THREAD : read_without_waiting(&read->read);
+    if (result == READ_HAS_BEGUN && ++read->tries < HOST_READ_TRIES_MAX)
+        return true;
+    if (result == READ_IS_DONE)
+        host_end_read(&read->read);
+    else
+        read_pool_start(&host->reads, &read->read);
+    return false;
+}
+
+void host_collect_reads(struct host *host) {
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < host->begun_reads.count; i++) {
+        if (try_read(host, host->begun_reads.items[i]))
+            host->begun_reads.items[kept++] = host->begun_reads.items[i];
     }
+    host->begun_reads.count = kept;
+}
+
+static void start_read(struct host *host, const struct effect *effect, struct store_file *file) {
     struct host_read *read = memory_allocate(sizeof *read);
     *read = (struct host_read){.read = {.descriptor = file->descriptor,
                                         .offset = effect->offset,
@@ -311,7 +333,8 @@ static void start_read(struct host *host, const struct effect *effect, struct st
                                .host = host,
                                .file = file,
                                .ticket = effect->ticket};
-    read_pool_start(&host->reads, &read->read);
+    if (try_read(host, read))
+        *LIST_ADD(&host->begun_reads) = read; /* NOLINT(bugprone-sizeof-expression) */
 }
 
 /* Operations that may wait for the disk: reads, syncs, and taking space. */

@@ -35,6 +35,7 @@ enum {
     HOST_CLIENTS_NANOSECONDS_MIN = 10000000, /* of one turn, for reading clients */
     HOST_CLIENTS_NANOSECONDS_MAX = 100000000,
     HOST_HANDSHAKES_WAITING = 4,              /* for each thread; further connections are queued */
+    HOST_READ_TRIES_MAX = 3,                  /* on the loop, before a thread waits for the disk */
     HOST_POOL_THREADS = 4,                    /* libuv's default */
     HOST_LISTENERS = 2 * ADDRESS_RESULTS_MAX, /* for each role, one for each result of a name */
 };
@@ -144,6 +145,7 @@ struct host {
     struct instant line_waits_since; /* when `line` was last served, or became non-empty */
 
     struct read_pool reads;
+    LIST_OF(struct host_read *) begun_reads; /* by the kernel; no thread waits for them yet */
     LIST_OF(struct pool_operation *) writes; /* in the thread pool, or waiting for it; in order */
     uint32_t in_pool;                        /* operations in the thread pool */
     uint32_t syncs;                          /* of files, in the thread pool */
@@ -221,6 +223,8 @@ void host_destroy_links(struct host *host);
 void host_perform_disk(struct host *host, const struct effect *effect);
 void host_perform_job(struct host *host, const struct effect *effect);
 read_pool_done host_end_read;
+/* Once in each turn: ends the begun reads that have arrived, and gives late ones to a thread. */
+void host_collect_reads(struct host *host);
 /* Delivers the completions that are waiting; false when there were none. */
 bool host_deliver_completions(struct host *host);
 /* Returns the free bytes of the disk, or 0 if the last call that measured them was too recent. */

@@ -57,8 +57,8 @@ void host_open_timer(struct host *host) {
 /* Nearly every request moves the deadline to a later time. The alarm then stays as it is: to ring
  * once in vain costs less than a system call for each request. */
 void host_set_timer(struct host *host) {
-    if (host->completions.count > 0 || host->lost.count > 0 || host->line.count > 0 ||
-        node_awaits_end_of_turn(host->node) || is_due(host)) {
+    if (host->completions.count > 0 || host->begun_reads.count > 0 || host->lost.count > 0 ||
+        host->line.count > 0 || node_awaits_end_of_turn(host->node) || is_due(host)) {
         uv_idle_start(&host->at_once, on_idle);
         return;
     }

@@ -4,6 +4,7 @@
     tests/server/tools/large_values_test.py build/release/bin/dunlin
 """
 import json
+import os
 import pathlib
 import random
 import unittest
@@ -41,6 +42,19 @@ class LargeValues(ClusterTest):
     def table_with(self, folder, key):
         return next(table for table in pathlib.Path(folder).glob("*.table")
                     if self.held[key] in table.read_bytes())
+
+    def test_values_that_have_left_the_page_cache_are_read_from_the_disk(self):
+        cluster = self.cluster(1, "keyspaces: [{name: default, n: 1, r: 1, w: 1}]\n"
+                                  "limits: {row_cache: 0}\n")
+        self.write(cluster, KEYS)
+        ask(cluster.port, "SAVE")
+        tables = list(pathlib.Path(self.directory).rglob("*.table"))
+        self.assertTrue(tables)
+        for table in tables:
+            with table.open("rb") as file:
+                os.posix_fadvise(file.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
+        self.assertEqual(self.read(cluster.port, self.random.sample(KEYS, len(KEYS))), self.held)
+        cluster.stop()
 
     def test_a_member_that_was_down_gets_them_and_a_backup_has_them(self):
         cluster, backups = self.cluster(3, SETTINGS), f"{self.directory}/backups"
