@@ -6,6 +6,7 @@
 No drawn script fails after it has written, because only Redis would keep that write.
 """
 import hashlib
+import re
 import unittest
 
 import like_redis_test as base
@@ -260,7 +261,16 @@ def comparable(words, reply):
     return in_order(reply, widths[words[0]]) if words[0] in widths else reply
 
 
+def with_our_code(reply):
+    """A script that calls a command which it cannot have gets -UNSUPPORTED (reference/lua.md)."""
+    if isinstance(reply, list):
+        return [with_our_code(one) for one in reply]
+    lack = rb"ERR(?= (Unknown Redis command called|This Redis command is not allowed) from script)"
+    return re.sub(lack, b"UNSUPPORTED", reply) if isinstance(reply, bytes) else reply
+
+
 def agree(words, expected, found, seconds):
+    expected = with_our_code(expected)
     if words[0].startswith("EVAL") and words[1] in FORWARDING:
         words = words[4:]
     return base.agree(words, comparable(words, expected), comparable(words, found), seconds)
