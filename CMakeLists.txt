@@ -108,6 +108,9 @@ add_library(dunlin_base STATIC ${BASE_SOURCES})
 target_link_libraries(dunlin_base PUBLIC PkgConfig::XXHASH)
 
 file(GLOB_RECURSE DATA_SOURCES CONFIGURE_DEPENDS engine/data/*.c)
+# Context tokens need nettle, and the store as a library does not, so they go with the replies.
+set(CONTEXT_SOURCE ${PROJECT_SOURCE_DIR}/engine/data/object/context.c)
+list(REMOVE_ITEM DATA_SOURCES ${CONTEXT_SOURCE})
 add_library(dunlin_data STATIC ${DATA_SOURCES})
 target_link_libraries(dunlin_data PUBLIC dunlin_base)
 
@@ -122,10 +125,11 @@ endif()
 
 pkg_check_modules(CYAML REQUIRED IMPORTED_TARGET libcyaml)
 pkg_check_modules(YAML REQUIRED IMPORTED_TARGET yaml-0.1)
-pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET jansson>=2.11)
+pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET jansson>=2.14)
 pkg_check_modules(UV REQUIRED IMPORTED_TARGET libuv)
 pkg_check_modules(HIREDIS REQUIRED IMPORTED_TARGET hiredis)
 pkg_check_modules(NETTLE REQUIRED IMPORTED_TARGET nettle)
+pkg_check_modules(UTF8PROC REQUIRED IMPORTED_TARGET libutf8proc)
 # Distributions give Lua 5.1 different names, and a plain `lua` is usually a later version.
 pkg_search_module(LUA REQUIRED IMPORTED_TARGET lua5.1 lua-5.1 lua51 lua=5.1.5)
 
@@ -140,7 +144,7 @@ target_link_libraries(dunlin_cluster PUBLIC dunlin_placement)
 # Replies and the text of scripts: what both the commands and the host's Lua need.
 set(RESP_SOURCES resp.c script_source.c words.c)
 list(TRANSFORM RESP_SOURCES PREPEND ${PROJECT_SOURCE_DIR}/engine/redis/)
-add_library(dunlin_resp STATIC ${RESP_SOURCES})
+add_library(dunlin_resp STATIC ${RESP_SOURCES} ${CONTEXT_SOURCE})
 target_link_libraries(dunlin_resp PUBLIC dunlin_data PkgConfig::NETTLE)
 
 file(GLOB REDIS_SOURCES CONFIGURE_DEPENDS engine/redis/*.c)
@@ -156,7 +160,8 @@ target_link_libraries(dunlin_lua PUBLIC dunlin_resp PRIVATE PkgConfig::LUA m)
 
 file(GLOB_RECURSE NODE_SOURCES CONFIGURE_DEPENDS engine/node/*.c)
 add_library(dunlin_node STATIC ${NODE_SOURCES})
-target_link_libraries(dunlin_node PUBLIC dunlin_cluster dunlin_redis dunlin_store PkgConfig::NETTLE)
+target_link_libraries(dunlin_node PUBLIC dunlin_cluster dunlin_redis dunlin_store PkgConfig::NETTLE
+                      PkgConfig::UTF8PROC)
 # Every request clears several messages, so all builds of these two do that quickly.
 target_compile_options(dunlin_cluster PRIVATE ${NO_STRING_INSTRUCTIONS})
 target_compile_options(dunlin_node PRIVATE ${NO_STRING_INSTRUCTIONS})

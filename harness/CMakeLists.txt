@@ -48,11 +48,11 @@ optimize_lightly(commands explain explore export init replay scenario shrink sui
                  ${reports}/compare ${reports}/play ${reports}/tour ${tradeoff})
 # The engine comes after this archive on the linker's line, and needs the memory that it lends.
 target_link_options(dunlin_harness PUBLIC -Wl,-u,host_memory_allocate)
-pkg_check_modules(TLS REQUIRED IMPORTED_TARGET libssl>=3 libcrypto>=3)
-target_link_libraries(dunlin_harness PUBLIC dunlin_config dunlin_world PkgConfig::TLS m)
+target_link_libraries(dunlin_harness PUBLIC dunlin_config dunlin_world dunlin_tls PkgConfig::UV m)
 pkg_check_modules(EXPAT REQUIRED IMPORTED_TARGET expat)
 pkg_check_modules(HTTP REQUIRED IMPORTED_TARGET libmicrohttpd)
-target_link_libraries(dunlin_harness PUBLIC PkgConfig::EXPAT PkgConfig::HTTP)
+pkg_check_modules(DW REQUIRED IMPORTED_TARGET libdw)
+target_link_libraries(dunlin_harness PUBLIC PkgConfig::EXPAT PkgConfig::HTTP PkgConfig::DW)
 
 add_executable(dunlin-sim main.c)
 target_link_libraries(dunlin-sim PRIVATE dunlin_harness)

@@ -69,6 +69,8 @@ foreach(folder base data store placement cluster redis node sim harness reports 
     endforeach()
 endforeach()
 
+target_link_libraries(context_test PRIVATE dunlin_resp)
+target_link_libraries(golden_objects_test PRIVATE dunlin_resp)
 target_link_libraries(placement_test PRIVATE dunlin_data_test_helpers)
 target_link_libraries(dunlin_store_test_helpers PUBLIC dunlin_manual_disk)
 target_link_libraries(dunlin_node_whole_helpers PUBLIC dunlin_manual_disk)

@@ -105,7 +105,7 @@ class WithoutApt(unittest.TestCase):
             write_program(folder / name, f"echo {NEW[name]!r}")
         modules = dict.fromkeys(("libxxhash", "libcyaml", "yaml-0.1", "libuv", "hiredis", "liblz4",
                                  "libzstd", "nettle", "libmicrohttpd", "libssl", "jansson", "expat",
-                                 "cmocka"), "1") | lua
+                                 "libutf8proc", "libdw", "cmocka"), "1") | lua
         for name in modules.keys() - set(without):
             (folder / f"{name}.pc").write_text(
                 f"Name: {name}\nDescription: x\nVersion: {modules[name]}\n")

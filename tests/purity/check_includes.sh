@@ -7,7 +7,7 @@
 #   - the folders of simulator, harness, reports and server include and call only lower ones;
 #   - simulator and server never meet, and headers form no cycle;
 #   - the engine includes few system headers and imports what its host lends it, string functions,
-#     xxhash, lz4, zstd and nettle's SHA-1 and SHA-256 alone;
+#     xxhash, lz4, zstd, nettle's SHA-1, SHA-256 and base64, and utf8proc's decoder alone;
 #   - it has no writable globals and no floating point.
 #
 # Usage: check_includes.sh ROOT BUILD     exits 0 when all hold, 1 after naming what does not
@@ -77,11 +77,12 @@ reports reports/views reports/tour reports/tradeoff reports/compare harness/expl
 reports/play reports/play/wasm harness/init harness/commands harness"
 HARNESS_CONTRACTS="sim/world.h harness/judge/history.h harness/run/run.h harness/run/run_internal.h"
 SYSTEM_HEADERS='^(stdbool|stdckdint|stddef|stdint|string|limits|xxhash|lz4|zstd|'
-SYSTEM_HEADERS+='nettle/(hmac|memops|sha1|sha2))\.h$'
+SYSTEM_HEADERS+='utf8proc|nettle/(base64|hmac|memops|sha1|sha2))\.h$'
 # The host lends memory (engine/base/memory.h) and Lua (engine/redis/script_host.h), and stops at a
 # failed check; nothing else comes from outside.
 IMPORTS='^(host_memory_(allocate|allocate_zeroed|resize|release)|mem(cpy|move|cmp|set|chr)|strlen|'
-IMPORTS+='XXH.*|LZ4.*|ZSTD.*|nettle_((hmac_)?sha256_.*|sha1_.*|memeql_sec)|'
+IMPORTS+='XXH.*|LZ4.*|ZSTD.*|nettle_((hmac_)?sha256_.*|sha1_.*|base64.*|memeql_sec)|'
+IMPORTS+='utf8proc_iterate|'
 IMPORTS+='host_(script_run|fraction_(kind|add)|score_(parse|add|print)))$'
 # clang turns a memcmp() that is only compared with zero into bcmp(). Hardening flags add the
 # checked variants of the functions above.
@@ -108,6 +109,7 @@ may_include() {
     server/text) engine_folders; echo server/text ;;
     server/recording) engine_folders; echo server/{text,release,recording} ;;
     server/yaml) engine_folders; echo server/{text,yaml} ;;
+    harness/real) may_include harness/run; echo server/tls harness/real ;;
     harness* | reports*)
         engine_folders; echo server/{text,options,yaml,release,recording,memory}
         folders_up_to "$1" "$HARNESS_FOLDERS" ;;

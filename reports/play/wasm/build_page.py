@@ -42,7 +42,8 @@ LIBRARIES = {
                  "-DVERSION_MAJOR=0 -DVERSION_MINOR=0 -DVERSION_PATCH=0 -DVERSION_DEVEL=0"),
     "jansson": ("src", "src/*.c", "-DHAVE_STDINT_H -DHAVE_UNISTD_H"),
     "nettle": ("..", "sha1.c sha1-compress.c sha256*.c hmac.c hmac-sha256.c memxor.c memeql-sec.c "
-               "write-be32.c", ""),
+               "write-be32.c base64*code.c", ""),
+    "utf8proc": (".", "utf8proc.c", ""),
     "lua5.1": ("src", "src/l[!u]*.c src/lundump.c", ""),
 }
 
