@@ -2,6 +2,8 @@
 
 #include "engine/data/object/full_key.h"
 
+#include <nettle/base64.h>
+
 enum {
     CONTEXT_SEAL_SIZE = 8,
     /* version, count, then actor and counter at their longest, gaps too, reach, latest, seal */
@@ -10,57 +12,26 @@ enum {
 };
 static_assert((CONTEXT_BYTES_MAX + 2) / 3 * 4 <= CONTEXT_TEXT_MAX, "the longest token fits");
 
-static const char DIGITS[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-
-/* The value of a base64url digit, or 64. */
-static uint8_t digit_value(uint8_t digit) {
-    if (digit >= 'A' && digit <= 'Z')
-        return (uint8_t)(digit - 'A');
-    if (digit >= 'a' && digit <= 'z')
-        return (uint8_t)(digit - 'a' + 26);
-    if (digit >= '0' && digit <= '9')
-        return (uint8_t)(digit - '0' + 52);
-    if (digit == '-')
-        return 62;
-    return digit == '_' ? 63 : 64;
+/* Writes base64url, and returns its size without the padding. */
+static size_t encode_text(struct bytes raw, char *text) {
+    struct base64_encode_ctx encoder;
+    base64url_encode_init(&encoder);
+    size_t size = base64_encode_update(&encoder, text, raw.size, raw.data);
+    (void)base64_encode_final(&encoder, text + size);
+    return (raw.size * 4 + 2) / 3;
 }
 
-static void encode_text(struct bytes raw, struct buffer *text) {
-    uint8_t *to = buffer_reserve(text, (raw.size + 2) / 3 * 4);
-    size_t written = 0;
-    uint32_t bits = 0;
-    unsigned bit_count = 0;
-    for (size_t i = 0; i < raw.size; i++) {
-        bits = bits << 8 | raw.data[i];
-        for (bit_count += 8; bit_count >= 6; bit_count -= 6)
-            to[written++] = (uint8_t)DIGITS[bits >> (bit_count - 6) & 63];
-    }
-    if (bit_count > 0)
-        to[written++] = (uint8_t)DIGITS[bits << (6 - bit_count) & 63];
-    text->size += written;
-}
-
-/* Without padding; the unused bits of the last digit must be zero, so that one token has one text.
- */
+/* Nettle also takes spaces, padding and stray bits. A token has only one text, which is the one
+ * that its bytes encode to. */
 static bool decode_text(struct bytes text, uint8_t raw[CONTEXT_BYTES_MAX], size_t *size) {
-    if (text.size % 4 == 1 || text.size / 4 * 3 + text.size % 4 * 3 / 4 > CONTEXT_BYTES_MAX)
+    struct base64_decode_ctx decoder;
+    char canonical[CONTEXT_TEXT_MAX];
+    if (text.size > CONTEXT_TEXT_MAX || text.size * 3 / 4 > CONTEXT_BYTES_MAX)
         return false;
-    uint32_t bits = 0;
-    unsigned bit_count = 0;
-    size_t written = 0;
-    for (size_t i = 0; i < text.size; i++) {
-        uint8_t value = digit_value(text.data[i]);
-        if (value == 64)
-            return false;
-        bits = bits << 6 | value;
-        bit_count += 6;
-        if (bit_count >= 8) {
-            bit_count -= 8;
-            raw[written++] = (uint8_t)(bits >> bit_count);
-        }
-    }
-    *size = written;
-    return (bits & ((1u << bit_count) - 1)) == 0;
+    base64url_decode_init(&decoder);
+    *size = CONTEXT_BYTES_MAX;
+    return base64_decode_update(&decoder, size, raw, text.size, (const char *)text.data) &&
+           bytes_equal(text, bytes_of(canonical, encode_text(bytes_of(raw, *size), canonical)));
 }
 
 /* The secret for one key: a token says nothing of any other. */
@@ -87,7 +58,8 @@ void context_encode(const struct version_vector *vector, struct bytes key,
     CHECK(size <= sizeof raw);
     memcpy(raw, text->data + start, size);
     text->size = start;
-    encode_text(bytes_of(raw, size), text);
+    char *to = (char *)buffer_reserve(text, BASE64_ENCODE_RAW_LENGTH(size));
+    text->size += encode_text(bytes_of(raw, size), to);
 }
 
 bool context_decode(struct bytes text, struct bytes key, const struct siphash_key *secrets,

@@ -81,6 +81,11 @@ static void check_lengths(struct buffer *text, struct bytes key) {
     struct version_vector decoded;
     for (size_t size = 1; size < text->size; size++)
         assert_false(context_decode(bytes_of(text->data, size), key, &SECRET, 1, &decoded));
+    for (const char *filler = "= \n"; *filler != 0; filler++) {
+        buffer_put_u8(text, (uint8_t)*filler);
+        assert_false(context_decode(buffer_bytes(text), key, &SECRET, 1, &decoded));
+        text->size--;
+    }
     buffer_put_u8(text, 'A');
     assert_false(context_decode(buffer_bytes(text), key, &SECRET, 1, &decoded));
     for (unsigned i = 0; i < CONTEXT_TEXT_MAX; i++) {
