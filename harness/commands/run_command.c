@@ -147,13 +147,12 @@ static bool take_report(void *context, const struct run_report *report) {
     return !options->fails_fast || options->results.failed == 0;
 }
 
-/* results.json is a second name for the same lines. A hard link keeps both names whole at every
- * moment; where the file system has none, a symbolic link does. */
+/* results.json is a second name for the same lines. A hard link stays whole when it is archived
+ * or moved alone. */
 static void link_former_name(const char *directory, const char *lines) {
     char former[PATH_SIZE + 16];
     snprintf(former, sizeof former, "%s/results.json", directory);
-    if ((unlink(former) == 0 || errno == ENOENT) &&
-        (link(lines, former) == 0 || symlink("results.jsonl", former) == 0))
+    if ((unlink(former) == 0 || errno == ENOENT) && link(lines, former) == 0)
         return;
     fprintf(stderr, "dunlin-sim: cannot write %s: %s\n", former, strerror(errno));
 }
