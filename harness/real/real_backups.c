@@ -69,7 +69,7 @@ static struct bytes ask(struct real_node *node, const struct bytes *words, uint3
     while (reply_is_complete(buffer_bytes(&socket->input), &size) != REPLY_WHOLE) {
         if (socket->has_ended || wall_nanoseconds() > until)
             return (struct bytes){0};
-        sockets_wait(socket->poller, duration_of_milliseconds(LOOK_EVERY_MILLISECONDS));
+        sockets_wait(socket->loop, duration_of_milliseconds(LOOK_EVERY_MILLISECONDS));
     }
     return buffer_bytes(&socket->input);
 }

@@ -33,7 +33,7 @@ void daemon_init(struct real_node *node, struct real *real, uint32_t index) {
                                .clients = port_reserve(),
                                .peers = port_reserve(),
                                .proxy = port_reserve(),
-                               .asking = {.poller = real->poller},
+                               .asking = {.loop = real->loop},
                                .asked_at = UINT64_MAX};
 }
 

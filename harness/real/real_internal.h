@@ -96,8 +96,8 @@ struct real {
     struct real_nodes hooks;
     struct run *run;
     struct real_node nodes[SCENARIO_NODES_MAX];
-    int poller;
-    SSL_CTX *tls; /* null: plain text */
+    uv_loop_t *loop;
+    struct tls_context *tls; /* null: plain text */
     struct prng prng;
 
     uint64_t zero; /* the machine's clock at the world's time 0; 0: the cluster still forms */

@@ -12,7 +12,6 @@
 #include "harness/base/machine.h"
 #include "harness/judge/oracles/oracle_updates.h"
 
-#include <openssl/ssl.h>
 #include <signal.h>
 
 /* A node then feels a narrow or blocked link. The world tells of draining from 64 KiB on. */
@@ -48,8 +47,7 @@ static void on_link_news(void *owner) {
 
 static struct relay_link *link_create(const struct real *real) {
     struct relay_link *link = memory_allocate_zeroed(1, sizeof *link);
-    link->socket =
-        (struct real_socket){.poller = real->poller, .on_news = on_link_news, .owner = link};
+    link->socket = (struct real_socket){.loop = real->loop, .on_news = on_link_news, .owner = link};
     return link;
 }
 
@@ -111,7 +109,7 @@ static void accept_link(struct real_node *node, const struct event *event) {
  * one that has given up meanwhile, no node could tell that it is old. */
 static bool gives_up_in_handshake(const struct relay_link *link, const struct event *event) {
     return event->ends_input && event->silence.nanoseconds >= CLIENTS_WAITED.nanoseconds &&
-           link->socket.tls != NULL && !SSL_is_init_finished(link->socket.tls);
+           link->socket.tls != NULL && tls_session_phase(link->socket.tls) == TLS_HANDSHAKE;
 }
 
 /* False when the link is over. */
@@ -131,7 +129,7 @@ static bool take_link_event(struct relay_link *link, const struct event *event) 
     link->state = RELAY_OPEN;
     link->undrained = event->left;
     link->socket.is_full = false;
-    socket_pump(&link->socket);
+    socket_update(&link->socket);
     relay_wake(link->node);
     return true;
 }
@@ -267,8 +265,10 @@ void relay_tend(struct real_node *node) {
         return;
     for (uint32_t i = 0; node->has_exited && i < node->links.count; i++) {
         node->links.items[i]->socket.is_full = false;
-        socket_pump(&node->links.items[i]->socket);
+        socket_update(&node->links.items[i]->socket);
     }
+    if (node->has_exited)
+        sockets_wait(node->real->loop, (struct duration){0});
     relay_wake(node);
 }
 
@@ -282,8 +282,8 @@ static bool relay_suffer(void *context, const struct host_fault *fault) {
 }
 
 struct program relay_program(struct real_node *node) {
-    node->listener = (struct real_socket){
-        .poller = node->real->poller, .on_news = on_proxy_dialled, .owner = node};
+    node->listener =
+        (struct real_socket){.loop = node->real->loop, .on_news = on_proxy_dialled, .owner = node};
     socket_listen(&node->listener, node->proxy);
     return (struct program){.context = node,
                             .create = relay_create,

@@ -5,10 +5,8 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <openssl/ssl.h>
 #include <poll.h>
 #include <signal.h>
-#include <sys/epoll.h>
 #include <sys/mman.h>
 #include <sys/resource.h>
 #include <time.h>
@@ -105,7 +103,7 @@ static void pass_time(void *context, struct instant until) {
         struct instant next = instant_earlier(instant_earlier(world_next(world), until),
                                               (struct instant){real->next_tending});
         if (instant_before(now, until))
-            sockets_wait(real->poller, duration_between(now, next));
+            sockets_wait(real->loop, duration_between(now, next));
         now = real_now(real);
         watch_harness(real, now);
         real_truth_tend(real, now);
@@ -169,7 +167,7 @@ static void form_cluster(struct real *real) {
     for (uint64_t tended = 0;
          (unready = find_unready(real)) != NULL && !real->run->history->verdict.failed;) {
         world_run_until(world, (struct instant){world_now(world).nanoseconds + FORMING_STEP});
-        sockets_wait(real->poller, (struct duration){MILLISECOND});
+        sockets_wait(real->loop, (struct duration){MILLISECOND});
         if (wall_nanoseconds() - tended < TEND_EVERY)
             continue;
         tended = wall_nanoseconds();
@@ -236,8 +234,8 @@ static void prepare(struct real *real) {
     (void)signal(SIGPIPE, SIG_IGN);
     if (getrlimit(RLIMIT_NOFILE, &files) == 0)
         setrlimit(RLIMIT_NOFILE, &(struct rlimit){files.rlim_max, files.rlim_max});
-    real->poller = epoll_create1(EPOLL_CLOEXEC);
-    if (real->poller < 0 || !output_directory_make(real->directory))
+    real->loop = memory_allocate(sizeof *real->loop);
+    if (uv_loop_init(real->loop) != 0 || !output_directory_make(real->directory))
         real_give_up("cannot prepare a real run: %s", strerror(errno));
 }
 
@@ -341,9 +339,11 @@ void real_destroy(struct real *real) {
     run_destroy(real->run);
     for (uint32_t i = 0; i < real->scenario->cluster.node_count; i++)
         daemon_deinit(&real->nodes[i]);
-    close(real->poller);
+    (void)uv_run(real->loop, UV_RUN_NOWAIT); /* finishes closing the sockets */
+    CHECK(uv_loop_close(real->loop) == 0);
+    memory_release(real->loop);
     munmap(real->last_sync, sizeof *real->last_sync);
-    SSL_CTX_free(real->tls);
+    tls_context_close(real->tls);
     cluster_map_destroy(real->map);
     LIST_DEINIT(&real->hints);
     LIST_DEINIT(&real->deadlines);

@@ -1,9 +1,9 @@
 /* real_socket: a TCP connection on 127.0.0.1 that never blocks, with or without TLS.
  *
- *     struct real_socket socket = {.poller = poller, .on_news = wake, .owner = link};
+ *     struct real_socket socket = {.loop = loop, .on_news = wake, .owner = link};
  *     socket_connect(&socket, port, tls);
  *     socket_send(&socket, bytes);
- *     sockets_wait(poller, duration);          // calls wake(link) when socket.input has grown
+ *     sockets_wait(loop, duration);            // calls wake(link) when socket.input has grown
  *     socket_close(&socket);
  */
 #ifndef DUNLIN_HARNESS_REAL_SOCKET_H
@@ -11,22 +11,23 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/units.h"
+#include "server/tls/tls_session.h"
 
-#include <openssl/types.h>
+#include <uv.h>
 
 /* The struct must not move while the socket is open. */
 struct real_socket {
-    int poller;
+    uv_loop_t *loop;
     void (*on_news)(void *owner); /* must not close any socket */
     void *owner;
-    bool is_open, listens;
-    bool has_ended;   /* nothing follows what `input` has */
-    bool ends_output; /* the output ends after what `output` has */
-    bool is_full;     /* its owner takes nothing for now */
-    int descriptor;
-    uint32_t awaited; /* events of the poller */
-    SSL *tls;
-    struct buffer input, output;
+    bool is_open, is_connected;
+    bool has_ended;      /* nothing follows what `input` has */
+    bool ends_output;    /* the output ends after what `output` has */
+    bool is_full;        /* its owner takes nothing for now */
+    uv_stream_t *stream; /* outlives the socket, until the loop has closed it */
+    struct tls_session *tls;
+    struct buffer input, output; /* plain text; the output waits here for the handshakes */
+    struct buffer encrypted;     /* what TLS has yet to send */
 };
 
 /* A port that stays taken for as long as the descriptor is open. A server may still listen there,
@@ -37,21 +38,22 @@ struct real_port {
 };
 struct real_port port_reserve(void);
 
-/* Trusts only this authority, and only for 127.0.0.1. */
-SSL_CTX *sockets_trust(const char *authority);
+struct tls_context *sockets_trust(const char *authority);
 /* Waits until a socket has news, but no longer than `most`. */
-void sockets_wait(int poller, struct duration most);
+void sockets_wait(uv_loop_t *loop, struct duration most);
 
 /* Takes the port's descriptor over. */
 void socket_listen(struct real_socket *socket, struct real_port port);
-/* False when nobody waits. `inode` is that of the dialler's socket; 0: not known, or not wanted. */
+/* For the listener's `on_news`. False when the dialler has gone; close `accepted` either way.
+ * `inode` is that of the dialler's socket; 0: not known, or not wanted. */
 bool socket_accept(const struct real_socket *listener, struct real_socket *accepted,
                    unsigned long long *inode);
 /* `tls` may be null. A refusal shows as `has_ended`. */
-void socket_connect(struct real_socket *socket, struct real_port port, SSL_CTX *tls);
+void socket_connect(struct real_socket *socket, struct real_port port,
+                    const struct tls_context *tls);
 void socket_send(struct real_socket *socket, struct bytes bytes);
-/* Reads and writes as much as possible. Call this after changing a flag. */
-void socket_pump(struct real_socket *socket);
+/* Call this after changing a flag. */
+void socket_update(struct real_socket *socket);
 /* The socket can then connect again. */
 void socket_close(struct real_socket *socket);
 
