@@ -9,6 +9,8 @@
 #include "harness/scenario/name_set.h"
 #include "server/text/json_values.h"
 
+#include <inttypes.h>
+
 /* page.html and reports/views, by way of harness/CMakeLists.txt. */
 extern const char PAGE_TEMPLATE[], VIEWS_STYLE[], VIEWS_SCRIPT[];
 
@@ -264,7 +266,7 @@ static json_t *json_of_run(const struct recording *recording, const struct page_
     service_report_add_json(&result->service, service);
     return JSON_OBJECT_OF(
         {"scenario", json_of_text(recording->scenario->name)},
-        {"seed", json_of_count(recording->seed)},
+        {"seed", json_sprintf("%" PRIu64, recording->seed)},
         {"property", json_of_text(has_failed ? oracle_name(result->violation.oracle) : "")},
         {"verdict", json_of_text(verdict)}, {"proves", json_of_text(recording->scenario->proves)},
         {"because", json_of_text(result->status == RUN_PASSED ? "" : result->sentence)},
@@ -296,14 +298,9 @@ void page_append_data(const struct recording *recording, const struct page_wish 
         recording->load == NULL ? NULL : load_series_json(recording->load, &recording->result);
     if (load != NULL)
         json_set(run, "load", load);
-    json_append(to, run);
-    /* State and facts are written piece by piece, in place of the closing brace. */
-    to->size--;
-    if (recording->state != NULL) {
-        text_append(to, ",\"state\":");
-        state_log_append_json(recording->state, &choice.focus, to);
-    }
-    text_append(to, ",\"facts\":[\n");
+    /* Facts and state are written piece by piece, because they are too large for one tree. */
+    json_append_open(to, run, "facts");
+    text_append(to, "[\n");
     const char *between = "";
     for (uint32_t i = 0; i < recording->count; i++) {
         const struct fact *fact = &recording->facts[i];
@@ -313,7 +310,12 @@ void page_append_data(const struct recording *recording, const struct page_wish 
         json_append(to, json_of_fact(recording, fact, turning_points_at(choice.points, fact)));
         between = ",\n";
     }
-    text_append(to, "]}");
+    text_append(to, "]");
+    if (recording->state != NULL) {
+        text_append(to, ",\"state\":");
+        state_log_append_json(recording->state, &choice.focus, to);
+    }
+    text_append(to, "}");
     page_choice_deinit(&choice);
 }
 

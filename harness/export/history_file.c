@@ -3,6 +3,7 @@
 #include "engine/base/text.h"
 #include "harness/run/run_report.h"
 #include "harness/scenario/name_set.h"
+#include "server/text/json_values.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -16,57 +17,72 @@ struct writer {
     uint32_t clients, index;
     /* What each client is called at present, and in the second part of a batch. */
     uint32_t processes[2][SCENARIO_CONNECTIONS_MAX];
-    struct buffer key, line;
+    json_t *line; /* the one that is being made */
 };
 
 /* --- one field -------------------------------------------------------------------------------- */
 
-static void begin_field(struct writer *writer, const char *name) {
-    bool is_first = writer->line.size <= 1;
-    if (writer->format == HISTORY_EDN)
-        append_format(&writer->line, "%s:%s ", is_first ? "" : ", ", name);
-    else
-        append_format(&writer->line, "%s\"%s\":", is_first ? "" : ",", name);
-}
-
 static void add_number(struct writer *writer, const char *name, uint64_t number) {
-    begin_field(writer, name);
-    text_append_u64(&writer->line, number);
+    json_set(writer->line, name, json_of_count(number));
 }
 
-/* What JSON and EDN write alike: printable ASCII between quotes, and \uNNNN. */
 static void add_text(struct writer *writer, const char *name, const char *text) {
-    begin_field(writer, name);
-    append_json_text(&writer->line, text);
-}
-
-static void add_word(struct writer *writer, const char *name, const char *word) {
-    begin_field(writer, name);
-    append_format(&writer->line, writer->format == HISTORY_EDN ? ":%s" : "\"%s\"", word);
-}
-
-static void append_ids(struct writer *writer, const uint32_t *ids, uint32_t count) {
-    for (uint32_t i = 0; i < count; i++) {
-        text_append(&writer->line, i == 0 ? "" : writer->format == HISTORY_EDN ? " " : ",");
-        text_append_u64(&writer->line, ids[i]);
-    }
+    json_set(writer->line, name, json_of_text(text));
 }
 
 static void add_ids(struct writer *writer, const char *name, const uint32_t *ids, uint32_t count) {
-    begin_field(writer, name);
-    text_append(&writer->line, "[");
-    append_ids(writer, ids, count);
-    text_append(&writer->line, "]");
+    json_t *array = json_array();
+    for (uint32_t i = 0; i < count; i++)
+        json_add(array, json_integer(ids[i]));
+    json_set(writer->line, name, array);
 }
 
-/* ["k3" 12], ["k3" nil], or ["k3" #{12 15}] for siblings. */
-static void add_edn_value(struct writer *writer, const uint32_t *ids, uint32_t count) {
-    begin_field(writer, "value");
-    text_append(&writer->line, "[");
-    append_json_text(&writer->line, (const char *)writer->key.data);
-    text_append(&writer->line, count == 0 ? " nil" : count > 1 ? " #{" : " ");
-    append_ids(writer, ids, count);
-    text_append(&writer->line, count > 1 ? "}]" : "]");
+/* --- a line in EDN ---------------------------------------------------------------------------- */
+
+static void append_edn_ids(const json_t *ids, struct buffer *to) {
+    for (size_t i = 0; i < json_array_size(ids); i++)
+        append_format(to, i == 0 ? "%lld" : " %lld", json_integer_value(json_array_get(ids, i)));
+}
+
+static void append_edn_field(const json_t *line, const char *name, struct buffer *to) {
+    const json_t *value = json_object_get(line, name);
+    struct bytes text = bytes_of(json_string_value(value), json_string_length(value));
+    if (strcmp(name, "key") == 0) {
+        /* ["k3" 12], ["k3" nil], or ["k3" #{12 15}] for siblings. */
+        const json_t *ids = json_object_get(line, "values");
+        size_t count = json_array_size(ids);
+        text_append(to, ":value [");
+        append_json_bytes(to, text);
+        text_append(to, count == 0 ? " nil" : count > 1 ? " #{" : " ");
+        append_edn_ids(ids, to);
+        text_append(to, count > 1 ? "}]" : "]");
+    } else if (strcmp(name, "type") == 0 || strcmp(name, "f") == 0) {
+        append_format(to, ":%s :%s", name, json_string_value(value));
+    } else if (json_is_array(value)) {
+        append_format(to, ":%s [", name);
+        append_edn_ids(value, to);
+        text_append(to, "]");
+    } else if (json_is_string(value)) {
+        append_format(to, ":%s ", name);
+        append_json_bytes(to, text);
+    } else {
+        append_format(to, ":%s %lld", name, json_integer_value(value));
+    }
+}
+
+/* Takes the line's reference, as json_write() does. */
+static void write_edn(FILE *to, json_t *line) {
+    struct buffer text = {0};
+    for (void *field = json_object_iter(line); field; field = json_object_iter_next(line, field)) {
+        if (strcmp(json_object_iter_key(field), "values") == 0)
+            continue;
+        text_append(&text, text.size == 0 ? "{" : ", ");
+        append_edn_field(line, json_object_iter_key(field), &text);
+    }
+    text_append(&text, "}");
+    fwrite(text.data, 1, text.size, to);
+    buffer_deinit(&text);
+    json_decref(line);
 }
 
 /* --- one operation ---------------------------------------------------------------------------- */
@@ -88,11 +104,10 @@ static void add_values(struct writer *writer, const struct logged_operation *ope
         ids = &operation->write;
         count = action_is(writer->history->writes[operation->write].action, ACTION_VALUE);
     }
-    if (writer->format == HISTORY_EDN) {
-        add_edn_value(writer, ids, count);
-        return;
-    }
-    add_text(writer, "key", (const char *)writer->key.data);
+    struct buffer key = {0};
+    history_key_text(writer->history, operation->key, &key);
+    json_set(writer->line, "key", json_of_bytes(buffer_bytes(&key)));
+    buffer_deinit(&key);
     if (!begins || operation->write != 0)
         add_ids(writer, "values", ids, count);
 }
@@ -117,8 +132,7 @@ static void add_request(struct writer *writer, const struct logged_operation *op
     add_text(writer, "client", client);
     add_number(writer, "connection", operation->connection);
     add_text(writer, "node", history->scenario->cluster.nodes[operation->node].name);
-    begin_field(writer, "keyspace");
-    append_json_bytes(&writer->line, keyspace->name);
+    json_set(writer->line, "keyspace", json_of_bytes(keyspace->name));
     add_number(writer, "n", keyspace->n);
     if (keyspace->linearizable)
         add_number(writer, "linearizable", 1);
@@ -128,10 +142,8 @@ static void add_request(struct writer *writer, const struct logged_operation *op
         add_number(writer, "r", is_plain || group->r == 0 ? keyspace->r : group->r);
     if (writes && !is_plain)
         add_ids(writer, "seen", history->seen + write->seen_from, write->seen_count);
-    if (write->amount != 0) {
-        begin_field(writer, "by");
-        text_append_i64(&writer->line, write->amount);
-    }
+    if (write->amount != 0)
+        json_set(writer->line, "by", json_integer(write->amount));
     if (write->ttl != 0)
         add_number(writer, "ttl", write->ttl);
 }
@@ -185,16 +197,12 @@ static void write_operation(struct writer *writer, const struct logged_operation
     uint32_t *process = operation->is_second && operation[-1].is_second
                             ? &once
                             : &writer->processes[operation->is_second][operation->connection];
-    buffer_clear(&writer->key);
-    history_key_text(writer->history, operation->key, &writer->key);
-    buffer_put_u8(&writer->key, 0);
-    buffer_clear(&writer->line);
-    text_append(&writer->line, "{");
+    writer->line = json_object();
     add_number(writer, "index", writer->index++);
     add_number(writer, "time", begins ? operation->begun : operation->ended);
     add_number(writer, "process", *process);
-    add_word(writer, "type", type_of(operation, begins));
-    add_word(writer, "f", function_of(writer->history, operation));
+    add_text(writer, "type", type_of(operation, begins));
+    add_text(writer, "f", function_of(writer->history, operation));
     add_values(writer, operation, begins);
     if (begins)
         add_request(writer, operation);
@@ -206,8 +214,8 @@ static void write_operation(struct writer *writer, const struct logged_operation
         add_terms(writer, operation);
     else if (operation->end == OPERATION_DONE)
         add_findings(writer, operation);
-    text_append(&writer->line, "}\n");
-    fwrite(writer->line.data, 1, writer->line.size, to);
+    (writer->format == HISTORY_EDN ? write_edn : json_write)(to, writer->line);
+    fputc('\n', to);
     if (!begins && operation->end == OPERATION_IN_DOUBT)
         *process += writer->clients;
 }
@@ -233,6 +241,4 @@ void history_file_write(const struct history *history, const struct story_option
         if (is_chosen(options, operation))
             write_operation(&writer, operation, operation->from == moment, to);
     }
-    buffer_deinit(&writer.key);
-    buffer_deinit(&writer.line);
 }

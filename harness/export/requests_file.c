@@ -5,11 +5,8 @@
 #include "server/text/json_values.h"
 
 static void write_line(json_t *object, FILE *to) {
-    struct buffer line = {0};
-    json_append(&line, object);
-    buffer_put_u8(&line, '\n');
-    (void)fwrite(line.data, 1, line.size, to);
-    buffer_deinit(&line);
+    json_write(to, object);
+    (void)fputc('\n', to);
 }
 
 static json_t *json_of_run(const struct request_log *log) {

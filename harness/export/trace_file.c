@@ -3,8 +3,8 @@
 #include "engine/base/text.h"
 #include "harness/run/run_report.h"
 #include "harness/scenario/name_set.h"
+#include "server/text/json_values.h"
 
-#include <inttypes.h>
 #include <stdlib.h>
 
 /* A track is a thread of a process. Threads of different processes have different numbers. */
@@ -18,7 +18,7 @@ struct tracer {
     const struct fact *starts[SCENARIO_NODES_MAX];     /* of those that are up */
     const struct fact *requests[SCENARIO_CLIENTS_MAX]; /* the latest of each client */
     bool has_track[SCENARIO_NODES_MAX][SCENARIO_CLIENTS_MAX];
-    struct buffer text;
+    json_t *event; /* the one that is being made */
     bool has_begun;
 };
 
@@ -35,22 +35,21 @@ static uint32_t faults_process(const struct tracer *tracer) {
 /* "ph" is the kind of event: X has a duration, i is a moment, M gives a name. */
 static void begin_event(struct tracer *tracer, const char *kind, uint32_t process, uint32_t track,
                         const char *name) {
-    buffer_clear(&tracer->text);
-    append_format(&tracer->text, "%s{\"ph\":\"%s\",\"pid\":%u,\"tid\":%u,\"name\":",
-                  tracer->has_begun ? ",\n" : "", kind, process, process * TRACKS_PER_HOST + track);
-    append_json_text(&tracer->text, name);
-    tracer->has_begun = true;
+    tracer->event = JSON_OBJECT_OF({"ph", json_string(kind)}, {"pid", json_integer(process)},
+                                   {"tid", json_integer(process * TRACKS_PER_HOST + track)},
+                                   {"name", json_of_text(name)});
 }
 
 /* Microseconds, as the format wants them. */
 static void add_time(struct tracer *tracer, const char *name, uint64_t nanoseconds) {
-    append_format(&tracer->text, ",\"%s\":%" PRIu64 ".%03" PRIu64, name, nanoseconds / 1000,
-                  nanoseconds % 1000);
+    json_set(tracer->event, name, json_of_decimal((double)nanoseconds / 1000, 3));
 }
 
+/* A trace can have millions of events, so each is written at once. */
 static void end_event(struct tracer *tracer) {
-    text_append(&tracer->text, "}");
-    fwrite(tracer->text.data, 1, tracer->text.size, tracer->to);
+    fputs(tracer->has_begun ? ",\n" : "", tracer->to);
+    json_write(tracer->to, tracer->event);
+    tracer->has_begun = true;
 }
 
 static void name_track(struct tracer *tracer, uint32_t process, uint32_t track,
@@ -58,17 +57,15 @@ static void name_track(struct tracer *tracer, uint32_t process, uint32_t track,
     const char *names[] = {process_name, track_name};
     for (int i = 0; i < 2; i++) {
         begin_event(tracer, "M", process, track, i == 0 ? "process_name" : "thread_name");
-        text_append(&tracer->text, ",\"args\":{\"name\":");
-        append_json_text(&tracer->text, names[i]);
-        text_append(&tracer->text, "}");
+        json_set(tracer->event, "args", JSON_OBJECT_OF({"name", json_of_text(names[i])}));
         end_event(tracer);
     }
 }
 
 /* An arrow goes from the event that starts this number to the one that ends it. */
 static void add_arrow(struct tracer *tracer, const struct fact *message, bool starts) {
-    append_format(&tracer->text, ",\"bind_id\":\"0x%x\",\"%s\":true", message->order + 1,
-                  starts ? "flow_out" : "flow_in");
+    json_set(tracer->event, "bind_id", json_sprintf("0x%x", message->order + 1));
+    json_set(tracer->event, starts ? "flow_out" : "flow_in", json_true());
 }
 
 /* --- names ------------------------------------------------------------------------------------ */
@@ -141,10 +138,10 @@ static void write_operation(struct tracer *tracer, const struct fact *fact) {
     add_time(tracer, "dur", end_of(tracer, fact) - fact->at);
     if (was_heard)
         add_arrow(tracer, request, true);
-    text_append(&tracer->text, ",\"args\":{\"end\":");
-    append_json_text(&tracer->text, describe_end(tracer, fact));
-    append_format(&tracer->text, ",\"node\":\"%s\"}",
-                  tracer->recording->scenario->cluster.nodes[fact->other].name);
+    const char *node = tracer->recording->scenario->cluster.nodes[fact->other].name;
+    json_set(tracer->event, "args",
+             JSON_OBJECT_OF({"end", json_of_text(describe_end(tracer, fact))},
+                            {"node", json_of_text(node)}));
     end_event(tracer);
     if (was_heard) {
         name_service(tracer, fact->other, client);
@@ -192,7 +189,7 @@ static void write_moment(struct tracer *tracer, const struct fact *fact, const c
     begin_event(tracer, "i", is_fault ? faults_process(tracer) : fact->host + 1, TRACK_PROCESS,
                 name);
     add_time(tracer, "ts", fact->at);
-    text_append(&tracer->text, is_fault ? ",\"s\":\"g\"" : ",\"s\":\"t\"");
+    json_set(tracer->event, "s", json_string(is_fault ? "g" : "t"));
     end_event(tracer);
 }
 
@@ -202,7 +199,8 @@ static void write_fault(struct tracer *tracer, const struct fact *fact) {
     for (int i = 0; i < 2 && fact->until != NOT_YET; i++) {
         begin_event(tracer, i == 0 ? "b" : "e", faults_process(tracer), TRACK_PROCESS, fact->text);
         add_time(tracer, "ts", i == 0 ? fact->at : fact->until);
-        append_format(&tracer->text, ",\"cat\":\"fault\",\"id\":%u", fact->order + 1);
+        json_set(tracer->event, "cat", json_string("fault"));
+        json_set(tracer->event, "id", json_integer(fact->order + 1));
         end_event(tracer);
     }
 }
@@ -288,5 +286,4 @@ void trace_file_write(const struct recording *recording, const struct story_opti
     for (uint32_t i = 0; i < tracer.nodes; i++)
         write_life(&tracer, i, recording->result.ended.nanoseconds);
     fputs("\n]}\n", to);
-    buffer_deinit(&tracer.text);
 }

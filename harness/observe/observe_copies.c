@@ -12,38 +12,40 @@ struct observed_entry {
     size_t size; /* 0: it is gone, or a hint */
 };
 
-static void append_version(struct observer *observer, struct track_name track, uint64_t key_hash,
-                           const struct sibling *sibling) {
+static json_t *json_of_version(struct observer *observer, struct track_name track,
+                               uint64_t key_hash, const struct sibling *sibling) {
     const struct observer_names *names = &observer->names;
     const struct key_version *version = key_clocks_version(names->clocks, key_hash, sibling->dot);
     uint32_t write = names->write(names->context, track.subject, track.host, sibling);
-    struct buffer *to = state_log_item(&observer->log), value = {0};
+    struct buffer value = {0};
     CHECK(version != NULL);
     struct body body = body_of(sibling->body);
     if (write == 0)
         append_sibling(&value, sibling, VALUE_BYTES_SHOWN);
     else if (body_sum(&body) != 0)
         append_format(&value, " %+" PRId64, (int64_t)body_sum(&body));
-    /* Names of nodes need no escapes. */
-    append_format(to, "[\"%s\",%u,\"%s\",%u,%u,", version->actor, version->rank, version->clock,
-                  sibling->flags, write);
-    append_json_bytes(to, buffer_bytes(&value));
-    text_append(to, "]");
+    json_t *row = json_pack("[o i o i i o]", json_of_text(version->actor), (int)version->rank,
+                            json_of_text(version->clock), (int)sibling->flags, (int)write,
+                            json_of_bytes(buffer_bytes(&value)));
     buffer_deinit(&value);
+    return row;
 }
 
-static void append_copy(struct observer *observer, struct track_name track, uint64_t key_hash,
-                        const struct object *object) {
-    struct buffer *to = &observer->log.value;
+static json_t *json_of_copy(struct observer *observer, struct track_name track, uint64_t key_hash,
+                            const struct object *object) {
     const struct node *node = observer->run->nodes[track.host].node;
     bool is_written = node != NULL && observer->nodes[track.host].has_served;
-    text_append(to, "{\"clock\":\"");
-    key_clocks_append(observer->names.clocks, key_hash, &object->vector, to);
-    append_format(to, "\",\"record\":%" PRIu64 ",\"count\":%u,\"siblings\":[",
-                  is_written ? store_next_sequence(node->store) - 1 : 0, object->sibling_count);
+    struct buffer clock = {0};
+    key_clocks_append(observer->names.clocks, key_hash, &object->vector, &clock);
+    json_t *siblings = json_array();
     for (uint32_t i = 0; i < object->sibling_count && i < SIBLINGS_SHOWN; i++)
-        append_version(observer, track, key_hash, &object->siblings[i]);
-    text_append(to, "]}");
+        json_add(siblings, json_of_version(observer, track, key_hash, &object->siblings[i]));
+    json_t *copy = JSON_OBJECT_OF(
+        {"clock", json_of_bytes(buffer_bytes(&clock))},
+        {"record", json_of_count(is_written ? store_next_sequence(node->store) - 1 : 0)},
+        {"count", json_integer(object->sibling_count)}, {"siblings", siblings});
+    buffer_deinit(&clock);
+    return copy;
 }
 
 static void resize(struct observed_node *seen, struct observed_entry *entry, size_t size) {
@@ -53,8 +55,7 @@ static void resize(struct observed_node *seen, struct observed_entry *entry, siz
 
 static void put_absent(struct observer *observer, struct observed_entry *entry, uint64_t at) {
     resize(&observer->nodes[entry->track.host], entry, 0);
-    text_append(&observer->log.value, "null");
-    state_log_put(&observer->log, entry->track, at);
+    state_log_put(&observer->log, entry->track, at, json_null());
 }
 
 void observer_on_entry(struct observer *observer, struct instant at, uint32_t host,
@@ -80,8 +81,8 @@ void observer_on_entry(struct observer *observer, struct instant at, uint32_t ho
         return;
     }
     resize(seen, held, is_hint ? 0 : entry->key.size + size);
-    append_copy(observer, track, hash64(entry->key), object);
-    state_log_put(&observer->log, track, at.nanoseconds);
+    state_log_put(&observer->log, track, at.nanoseconds,
+                  json_of_copy(observer, track, hash64(entry->key), object));
 }
 
 void observer_on_drop(struct observer *observer, struct instant at, uint32_t host,

@@ -19,6 +19,12 @@ static uint64_t digest_of_gossip(const struct node *node) {
     return digest;
 }
 
+static void put_beliefs(struct state_log *log, uint32_t host, uint64_t at, uint64_t map,
+                        struct bytes letters) {
+    state_log_put(log, (struct track_name){TRACK_BELIEFS, 0, host, 0}, at,
+                  JSON_OBJECT_OF({"map", json_of_count(map)}, {"of", json_of_bytes(letters)}));
+}
+
 void observe_gossip(struct observer *observer, const struct node_look *look) {
     const struct node *node = look->node;
     struct state_log *log = &observer->log;
@@ -32,20 +38,14 @@ void observe_gossip(struct observer *observer, const struct node_look *look) {
         letters[host] = letter_of(node->membership, member);
         heartbeats[host] = membership_heartbeat(node->membership, member);
     }
-    append_format(&log->value, "{\"map\":%" PRIu64 ",\"of\":\"%.*s\"}", node->map,
-                  (int)observer->node_count, (const char *)letters);
-    state_log_put(log, (struct track_name){TRACK_BELIEFS, 0, look->host, 0}, look->at);
-    text_append(&log->value, "[");
-    for (uint32_t host = 0; host < observer->node_count; host++)
-        text_append_u64(state_log_item(log), heartbeats[host]);
-    text_append(&log->value, "]");
-    state_log_put(log, (struct track_name){TRACK_HEARTBEATS, 0, look->host, 0}, look->at);
+    put_beliefs(log, look->host, look->at, node->map, bytes_of(letters, observer->node_count));
+    state_log_put(log, (struct track_name){TRACK_HEARTBEATS, 0, look->host, 0}, look->at,
+                  json_of_counts(heartbeats, observer->node_count));
 }
 
 /* A new process believes nothing until it serves. */
 void observe_end_of_beliefs(struct observer *observer, uint32_t host, uint64_t at) {
-    text_append(&observer->log.value, "{\"map\":0,\"of\":\"\"}");
-    state_log_put(&observer->log, (struct track_name){TRACK_BELIEFS, 0, host, 0}, at);
+    put_beliefs(&observer->log, host, at, 0, bytes_of_text(""));
 }
 
 void observe_truth(struct observer *observer, uint64_t at) {
@@ -53,13 +53,13 @@ void observe_truth(struct observer *observer, uint64_t at) {
     struct state_log *log = &observer->log;
     for (uint32_t host = 0; host < observer->node_count; host++) {
         const char *running = world_host_is_paused(world, host) ? "paused" : "up";
-        append_format(&log->value, "{\"process\":\"%s\",\"blocked\":[",
-                      world_host_is_up(world, host) ? running : "down");
+        const char *process = world_host_is_up(world, host) ? running : "down";
+        json_t *blocked = json_array();
         for (uint32_t to = 0; to < observer->node_count; to++) {
             if (to != host && world_link_is_blocked(world, host, to))
-                text_append_u64(state_log_item(log), to);
+                json_add(blocked, json_integer(to));
         }
-        text_append(&log->value, "]}");
-        state_log_put(log, (struct track_name){TRACK_TRUTH, 0, host, 0}, at);
+        state_log_put(log, (struct track_name){TRACK_TRUTH, 0, host, 0}, at,
+                      JSON_OBJECT_OF({"process", json_string(process)}, {"blocked", blocked}));
     }
 }

@@ -25,16 +25,16 @@ static void put_tree(struct state_log *log, const struct node_look *look, uint32
     const uint64_t *leaves = tree_leaves(look->node, tree);
     if (leaves == NULL && !state_log_has(log, name))
         return;
-    text_append(&log->value, "\"");
-    text_append_hex64(&log->value, merkle_root(leaves));
+    struct buffer text = {0};
+    text_append_hex64(&text, merkle_root(leaves));
     for (uint64_t leaf = 0; leaves != NULL && leaf < MERKLE_LEAVES; leaf++) {
         if (leaves[leaf] == 0)
             continue;
-        text_append_hex64(&log->value, leaf << 56 | leaves[leaf] >> 8);
-        log->value.size -= 8;
+        text_append_hex64(&text, leaf << 56 | leaves[leaf] >> 8);
+        text.size -= 8;
     }
-    text_append(&log->value, "\"");
-    state_log_put(log, name, look->at);
+    state_log_put(log, name, look->at, json_stringn((const char *)text.data, text.size));
+    buffer_deinit(&text);
 }
 
 static void put_partition(struct state_log *log, const struct node_look *look, uint32_t partition) {
@@ -61,19 +61,19 @@ static void put_trees(struct state_log *log, const struct node_look *look) {
 
 static void put_session(struct observer *observer, uint32_t host,
                         const struct observed_session *session, const char *phase, uint64_t at) {
-    struct state_log *log = &observer->log;
-    append_format(&log->value,
-                  "{\"begun\":%" PRIu64 ",\"phase\":\"%s\",\"roots\":%u,\"trees\":%zu,"
-                  "\"leaves\":%zu,\"keys\":%" PRIu64 ",\"sent\":[%" PRIu64 ",%" PRIu64 "],"
-                  "\"held\":[%" PRIu64 ",%" PRIu64 "],\"found\":[",
-                  session->begun, phase, session->compared, session->trees.count,
-                  session->leaves.count, session->keys, session->hash_bytes, session->data_bytes,
-                  observer->nodes[host].bytes_held, observer->nodes[session->peer].bytes_held);
+    const uint64_t sent[] = {session->hash_bytes, session->data_bytes};
+    const uint64_t held[] = {observer->nodes[host].bytes_held,
+                             observer->nodes[session->peer].bytes_held};
+    json_t *found = json_array();
     for (size_t i = 0; i < session->leaves.count && i < LEAVES_SHOWN; i++)
-        text_append_u64(state_log_item(log), session->shown[i]);
-    text_append(&log->value, "]}");
+        json_add(found, json_integer(session->shown[i]));
+    json_t *value = JSON_OBJECT_OF(
+        {"begun", json_of_count(session->begun)}, {"phase", json_string(phase)},
+        {"roots", json_integer(session->compared)}, {"trees", json_of_count(session->trees.count)},
+        {"leaves", json_of_count(session->leaves.count)}, {"keys", json_of_count(session->keys)},
+        {"sent", json_of_counts(sent, 2)}, {"held", json_of_counts(held, 2)}, {"found", found});
     enum track_kind kind = session->trees.count > 0 ? TRACK_REPAIR : TRACK_COMPARED;
-    state_log_put(log, (struct track_name){kind, 0, host, session->peer}, at);
+    state_log_put(&observer->log, (struct track_name){kind, 0, host, session->peer}, at, value);
 }
 
 static void end_session(struct observer *observer, uint32_t host, uint32_t index, uint64_t at) {

@@ -13,10 +13,11 @@ uint32_t observer_place_key(struct observer *observer, struct bytes full_key) {
     struct track_name name = {TRACK_KEY, key, 0, 0};
     if (key == UINT32_MAX || state_log_has(&observer->log, name))
         return key;
-    append_format(&observer->log.value, "{\"slot\":%u,\"leaf\":%u,\"database\":%u}",
-                  slot_of_key(full_key), merkle_leaf_of_hash(full_key_hash(full_key)),
-                  full_key_split(full_key).database);
-    state_log_put(&observer->log, name, 0);
+    state_log_put(
+        &observer->log, name, 0,
+        JSON_OBJECT_OF({"slot", json_integer(slot_of_key(full_key))},
+                       {"leaf", json_integer(merkle_leaf_of_hash(full_key_hash(full_key)))},
+                       {"database", json_integer(full_key_split(full_key).database)}));
     return key;
 }
 
@@ -29,69 +30,70 @@ static void put_member(struct observer *observer, const struct node_look *look, 
     uint64_t *tokens = memory_allocate_zeroed(count + 1, sizeof *tokens);
     if (count > 0)
         ring_tokens_of(&of, node->config.vnodes, tokens);
-    text_append(&log->value, "{\"centre\":");
-    append_json_bytes(&log->value, node->members[member].datacentre);
-    append_format(&log->value, ",\"vnodes\":%u,\"tokens\":\"", count);
+    struct buffer positions = {0};
     for (uint64_t i = 0, last = UINT64_MAX; i < count; i++) {
         if (observed_change(&last, tokens[i] >> (64 - POSITION_BITS)))
-            append_format(&log->value, "%03" PRIx64, last);
+            append_format(&positions, "%03" PRIx64, last);
     }
-    text_append(&log->value, "\"}");
     uint32_t host = run_node_of_member(observer->run, node, member);
-    state_log_put(log, (struct track_name){TRACK_MEMBER, 0, host, 0}, look->at);
+    state_log_put(log, (struct track_name){TRACK_MEMBER, 0, host, 0}, look->at,
+                  JSON_OBJECT_OF({"centre", json_of_bytes(node->members[member].datacentre)},
+                                 {"vnodes", json_integer(count)},
+                                 {"tokens", json_of_bytes(buffer_bytes(&positions))}));
+    buffer_deinit(&positions);
     memory_release(tokens);
 }
 
 /* For each partition: who was a replica and who will be, as bits; then the preference list. */
-static void append_lists(struct observer *observer, const struct node *node,
-                         const struct keyspace *keyspace) {
-    struct state_log *log = &observer->log;
-    text_append(&log->value, ",\"lists\":[");
+static json_t *json_of_lists(struct observer *observer, const struct node *node,
+                             const struct keyspace *keyspace) {
+    json_t *lists = json_array();
     for (uint32_t partition = 0; partition < node->ring.partition_count; partition++) {
         struct placement place = placement_in(node, keyspace, (uint16_t)partition);
-        append_format(state_log_item(log), "[%u,%u", place.was, place.will);
+        json_t *list = json_of_counts((const uint64_t[]){place.was, place.will}, 2);
         for (uint32_t i = 0; i < place.list_size && i < 2U * place.n; i++)
-            text_append_u64(state_log_item(log),
-                            run_node_of_member(observer->run, node, place.list[i]));
-        text_append(&log->value, "]");
+            json_add(list, json_integer(run_node_of_member(observer->run, node, place.list[i])));
+        json_add(lists, list);
     }
-    text_append(&log->value, "]");
+    return lists;
 }
 
 /* Only a keyspace with replicas by data centre has these fields. */
-static void append_centres(struct state_log *log, const struct keyspace_config *config) {
+static void add_centres(json_t *keyspace, const struct keyspace_config *config) {
     static const char *const PLACES[QUORUM_PLACES] = {"", "local", "each"};
     if (config->centres.count == 0)
         return;
-    append_format(&log->value, ",\"rPlace\":\"%s\",\"wPlace\":\"%s\",\"centres\":{",
-                  PLACES[config->r_place], PLACES[config->w_place]);
+    json_t *centres = json_object();
     for (uint32_t i = 0; i < config->centres.count; i++) {
-        text_append(&log->value, i == 0 ? "" : ",");
-        append_json_bytes(&log->value, config->centres.list[i].name);
-        append_format(&log->value, ":%u", config->centres.list[i].n);
+        json_t *name = json_of_bytes(config->centres.list[i].name);
+        json_set(centres, json_string_value(name), json_integer(config->centres.list[i].n));
+        json_decref(name);
     }
-    text_append(&log->value, "}");
+    json_extend(keyspace, JSON_FIELDS({"rPlace", json_string(PLACES[config->r_place])},
+                                      {"wPlace", json_string(PLACES[config->w_place])},
+                                      {"centres", centres}));
 }
 
-static void append_keyspaces(struct observer *observer, const struct node *node) {
-    struct buffer *to = &observer->log.value;
+static json_t *json_of_keyspaces(struct observer *observer, const struct node *node) {
+    json_t *all = json_array();
     bool is_listed[KEY_CLASS_PLACES] = {0};
     for (uint32_t i = 0; i < node->keyspace_count; i++) {
         const struct keyspace *keyspace = &node->keyspaces[i];
         const struct keyspace_config *config = &keyspace->config;
-        text_append(state_log_item(&observer->log), "{\"prefix\":");
-        append_json_bytes(to, config->prefix);
-        append_format(to,
-                      ",\"database\":%d,\"n\":%u,\"r\":%u,\"w\":%u,\"sloppy\":%d,"
-                      "\"linearizable\":%d,\"keyClass\":%u",
-                      (int)config->database - SCOPE_DATABASE_0, config->n, config->r, config->w,
-                      config->sloppy, config->linearizable, keyspace->key_class);
-        append_centres(&observer->log, config);
+        json_t *one =
+            JSON_OBJECT_OF({"prefix", json_of_bytes(config->prefix)},
+                           {"database", json_integer((int)config->database - SCOPE_DATABASE_0)},
+                           {"n", json_integer(config->n)}, {"r", json_integer(config->r)},
+                           {"w", json_integer(config->w)}, {"sloppy", json_integer(config->sloppy)},
+                           {"linearizable", json_integer(config->linearizable)},
+                           {"keyClass", json_integer(keyspace->key_class)});
+        add_centres(one, config);
         if (!is_listed[keyspace->key_class])
-            append_lists(observer, node, keyspace);
+            json_set(one, "lists", json_of_lists(observer, node, keyspace));
         is_listed[keyspace->key_class] = true;
-        text_append(to, "}");
+        json_add(all, one);
     }
+    return all;
 }
 
 static uint64_t digest_of_ring(const struct node *node) {
@@ -115,13 +117,12 @@ void observe_ring(struct observer *observer, const struct node_look *look) {
         !observed_change(&observer->ring_digest, digest_of_ring(node)))
         return;
     observer->newest_map = node->map;
-    for (uint32_t member = 0; members_next(node, &member); member++)
+    json_t *members = json_array();
+    for (uint32_t member = 0; members_next(node, &member); member++) {
         put_member(observer, look, member);
-    append_format(&log->value, "{\"map\":%" PRIu64 ",\"members\":[", node->map);
-    for (uint32_t member = 0; members_next(node, &member); member++)
-        text_append_u64(state_log_item(log), run_node_of_member(observer->run, node, member));
-    text_append(&log->value, "],\"keyspaces\":[");
-    append_keyspaces(observer, node);
-    text_append(&log->value, "]}");
-    state_log_put(log, (struct track_name){TRACK_RING, 0, 0, 0}, look->at);
+        json_add(members, json_integer(run_node_of_member(observer->run, node, member)));
+    }
+    state_log_put(log, (struct track_name){TRACK_RING, 0, 0, 0}, look->at,
+                  JSON_OBJECT_OF({"map", json_of_count(node->map)}, {"members", members},
+                                 {"keyspaces", json_of_keyspaces(observer, node)}));
 }

@@ -26,40 +26,36 @@ static void put_log(struct state_log *log, const struct node_look *look) {
     };
     if (!observed_change(&look->seen->log, hash64(bytes_of(numbers, sizeof numbers))))
         return;
-    text_append(&log->value, "[");
-    for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++)
-        text_append_u64(state_log_item(log), numbers[i]);
-    text_append(&log->value, "]");
-    state_log_put(log, (struct track_name){TRACK_LOG, 0, look->host, 0}, look->at);
+    state_log_put(log, (struct track_name){TRACK_LOG, 0, look->host, 0}, look->at,
+                  json_of_counts(numbers, sizeof numbers / sizeof *numbers));
 }
 
 static void put_tables(struct state_log *log, const struct node_look *look) {
     const struct version *version = look->node->store->live->version;
     if (!observed_change(&look->seen->tables, version->generation + 1))
         return;
-    text_append(&log->value, "[");
+    json_t *levels = json_array();
     for (uint32_t i = 0; i < VERSION_ALL_LEVELS; i++) {
         const struct version_level *level = &version->levels[i];
         if (level->count == 0)
             continue;
-        append_format(state_log_item(log),
-                      "{\"level\":%d,\"count\":%u,\"bytes\":%" PRIu64 ",\"tables\":[",
-                      i == VERSION_VALUES ? -1 : (int)i, level->count, level->bytes);
-        for (uint32_t j = 0; j < level->count && j < TABLES_SHOWN; j++)
-            append_format(state_log_item(log), "[%" PRIu64 ",%" PRIu64 "]",
-                          level->tables[j]->number, level->tables[j]->size);
-        text_append(&log->value, "]}");
+        json_t *tables = json_array();
+        for (uint32_t j = 0; j < level->count && j < TABLES_SHOWN; j++) {
+            const uint64_t table[] = {level->tables[j]->number, level->tables[j]->size};
+            json_add(tables, json_of_counts(table, 2));
+        }
+        json_add(levels,
+                 JSON_OBJECT_OF({"level", json_integer(i == VERSION_VALUES ? -1 : (int)i)},
+                                {"count", json_integer(level->count)},
+                                {"bytes", json_of_count(level->bytes)}, {"tables", tables}));
     }
-    text_append(&log->value, "]");
-    state_log_put(log, (struct track_name){TRACK_TABLES, 0, look->host, 0}, look->at);
+    state_log_put(log, (struct track_name){TRACK_TABLES, 0, look->host, 0}, look->at, levels);
 }
 
-static void append_step(struct state_log *log, const struct lookup_step *step) {
-    append_format(state_log_item(log), "[%d,%d,%" PRIu64, step->kind, step->yes, step->table);
-    if (step->kind == TRACED_BLOCK)
-        append_format(&log->value, ",%d,%" PRIu64 ",%" PRIu64, step->block.kind, step->block.offset,
-                      step->block.size);
-    text_append(&log->value, "]");
+static json_t *json_of_step(const struct lookup_step *step) {
+    const uint64_t numbers[] = {step->kind,       step->yes,          step->table,
+                                step->block.kind, step->block.offset, step->block.size};
+    return json_of_counts(numbers, step->kind == TRACED_BLOCK ? 6 : 3);
 }
 
 /* Takes the steps of this lookup out of the first `count`, and returns how many are left. */
@@ -70,18 +66,20 @@ static uint32_t put_lookup(struct observer *observer, const struct node_look *lo
     struct entry_key entry;
     bool is_data = entry_key_decode(end.key, &entry) && entry.space == ENTRY_DATA;
     uint32_t key = is_data ? observer_place_key(observer, entry.key) : UINT32_MAX, left = 0;
-    append_format(&log->value, "{\"at\":%" PRIu64 ",\"found\":%d,\"steps\":[", look->at, end.yes);
+    json_t *taken = json_array();
     for (uint32_t i = 0; i < count; i++) {
-        if (steps[i].key_hash == end.key_hash &&
-            (steps[i].waiter == end.waiter || steps[i].waiter == 0))
-            append_step(log, &steps[i]);
-        else
+        if (steps[i].key_hash != end.key_hash ||
+            (steps[i].waiter != end.waiter && steps[i].waiter != 0))
             steps[left++] = steps[i];
+        else if (key != UINT32_MAX)
+            json_add(taken, json_of_step(&steps[i]));
     }
-    text_append(&log->value, "]}");
     if (key != UINT32_MAX)
-        state_log_put(log, (struct track_name){TRACK_LOOKUP, key, look->host, 0}, look->at);
-    buffer_clear(&log->value);
+        state_log_put(log, (struct track_name){TRACK_LOOKUP, key, look->host, 0}, look->at,
+                      JSON_OBJECT_OF({"at", json_of_count(look->at)},
+                                     {"found", json_integer(end.yes)},
+                                     {"steps", json_incref(taken)}));
+    json_decref(taken);
     return left;
 }
 

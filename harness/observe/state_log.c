@@ -152,11 +152,12 @@ static void add_sample(struct track_list *tracks, struct track *track, uint64_t 
     tracks->bytes += value.size + SAMPLE_BYTES;
 }
 
-void state_log_put(struct state_log *log, struct track_name name, uint64_t at) {
+/* Samples are kept as text, which takes far less memory than Jansson's trees. */
+void state_log_put(struct state_log *log, struct track_name name, uint64_t at, json_t *value) {
     struct track_list *tracks = &log->kinds[name.kind];
-    CHECK(log->value.size > 0);
-    add_sample(tracks, track_of(log, name, at), at, buffer_bytes(&log->value));
-    buffer_clear(&log->value);
+    buffer_clear(&log->text);
+    json_append(&log->text, value);
+    add_sample(tracks, track_of(log, name, at), at, buffer_bytes(&log->text));
     if (tracks->bytes > 2 * max_u64(KEPT_BYTES, tracks->bytes_when_thinned))
         thin(tracks, log->focus, at);
 }
@@ -165,10 +166,6 @@ static struct buffer *next_item(struct buffer *to) {
     if (to->data[to->size - 1] != '[')
         buffer_put_u8(to, ',');
     return to;
-}
-
-struct buffer *state_log_item(struct state_log *log) {
-    return next_item(&log->value);
 }
 
 static void append_sample(const struct sample *sample, uint64_t next_from, struct buffer *to) {
@@ -237,5 +234,5 @@ void state_log_deinit(struct state_log *log) {
         LIST_DEINIT(tracks);
     }
     id_map_deinit(&log->by_name);
-    buffer_deinit(&log->value);
+    buffer_deinit(&log->text);
 }

@@ -7,8 +7,7 @@
  * there are the samples that span round times, so different tracks still show the same moments.
  * Each sample keeps its true end, so a reader knows where something is missing.
  *
- *     append_format(&log.value, "[%u]", count);
- *     state_log_put(&log, (struct track_name){TRACK_LOG, host, 0, 0}, now);
+ *     state_log_put(&log, (struct track_name){TRACK_LOG, host, 0, 0}, now, json_integer(count));
  *     state_log_append_json(&log, &focus, &page);
  */
 #ifndef DUNLIN_HARNESS_STATE_LOG_H
@@ -17,6 +16,7 @@
 #include "engine/base/bytes.h"
 #include "engine/base/id_map.h"
 #include "engine/base/list.h"
+#include "server/text/json_values.h"
 
 /* X(enumerator, name in JSON, KiB on a page), and what its subject, host and peer are. */
 #define TRACK_KINDS(X)                                                                             \
@@ -60,16 +60,14 @@ struct track_list {
 };
 
 struct state_log {
-    struct buffer value;      /* of the next sample */
+    struct buffer text;       /* room for the JSON of the next sample */
     struct state_focus focus; /* as far as it is known while the run goes on */
     struct id_map by_name;
     struct track_list kinds[TRACK_KIND_COUNT];
 };
 
-/* Takes log->value and clears it. Of several values at one instant, the last one counts. */
-void state_log_put(struct state_log *log, struct track_name name, uint64_t at);
-/* Appends a comma to an array in log->value, unless the next item is the first. */
-struct buffer *state_log_item(struct state_log *log);
+/* Takes the value's reference. Of several values at one instant, the last one counts. */
+void state_log_put(struct state_log *log, struct track_name name, uint64_t at, json_t *value);
 bool state_log_has(const struct state_log *log, struct track_name name);
 bool state_log_shows_key(const struct state_log *log, const struct state_focus *focus,
                          uint32_t key);

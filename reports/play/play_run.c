@@ -169,36 +169,36 @@ static json_t *json_of_plan(const struct history *history, const struct tree *tr
         {"shift", json_of_time(scenario->duration.nanoseconds - written.nanoseconds)});
 }
 
+static json_t *json_of_hash(uint64_t hash) {
+    return json_sprintf("%016" PRIx64, hash);
+}
+
 static void append_answer(const struct play_request *request, const struct recording *recording,
                           struct buffer *to) {
     struct tree *tree = tree_read_scenario(buffer_bytes(&recording->scenario->text));
     struct release_stamp stamp = release_stamp_own();
-    struct buffer text = {0};
+    struct buffer text = {0}, release = {0}, failure = {0};
     if (request->reformats)
         tree_write(tree, &text);
     else
         buffer_append(&text, request->scenario);
-    append_format(to, "{\"hash\":\"%016" PRIx64 "\",\"release\":\"", recording->result.hash);
-    release_stamp_append(&stamp, to);
-    text_append(to, "\",\"text\":");
-    append_json_bytes(to, buffer_bytes(&text));
-    text_append(to, ",\"tree\":");
-    json_append(to, json_of_tree(tree));
-    text_append(to, ",\"plan\":");
-    json_append(to, json_of_plan(recording->history, tree));
-    text_append(to, ",\"operations\":");
-    json_append(to, json_of_operations(recording->history, request->focus.at));
-    text_append(to, ",\"harms\":");
-    json_append(to, json_of_harms(recording, request->told));
-    buffer_clear(&text);
+    release_stamp_append(&stamp, &release);
     if (recording->result.status == RUN_FAILED || recording->result.status == RUN_NOT_CONVERGED)
-        story_append_failure(recording, &text);
-    text_append(to, ",\"failure\":");
-    append_json_bytes(to, buffer_bytes(&text));
-    text_append(to, ",\"data\":");
+        story_append_failure(recording, &failure);
+    json_t *answer =
+        JSON_OBJECT_OF({"hash", json_of_hash(recording->result.hash)},
+                       {"release", json_of_bytes(buffer_bytes(&release))},
+                       {"text", json_of_bytes(buffer_bytes(&text))}, {"tree", json_of_tree(tree)},
+                       {"plan", json_of_plan(recording->history, tree)},
+                       {"operations", json_of_operations(recording->history, request->focus.at)},
+                       {"harms", json_of_harms(recording, request->told)},
+                       {"failure", json_of_bytes(buffer_bytes(&failure))});
+    json_append_open(to, answer, "data");
     page_append_data(recording, &request->focus, to);
     text_append(to, "}");
     buffer_deinit(&text);
+    buffer_deinit(&release);
+    buffer_deinit(&failure);
     tree_free(tree);
 }
 
@@ -220,7 +220,7 @@ static void run_for_hash(struct play_request *request, const struct scenario *sc
     struct run_result result;
     struct run *run = run_create(scenario, request->seed);
     run_execute(run, INSTANT_NEVER, &result);
-    append_format(to, "{\"hash\":\"%016" PRIx64 "\"}", result.hash);
+    json_append(to, JSON_OBJECT_OF({"hash", json_of_hash(result.hash)}));
     run_destroy(run);
 }
 

@@ -5,6 +5,7 @@
 #include "harness/base/exit_code.h"
 #include "harness/base/output.h"
 #include "reports/play/play_run.h"
+#include "server/text/json_values.h"
 #include "server/text/quoting.h"
 
 #include <errno.h>
@@ -67,13 +68,14 @@ static void run_apart(struct bytes request, int browser, struct buffer *to) {
         if (WIFSIGNALED(status))
             append_format(&said, "The run was ended: %s.", strsignal(WTERMSIG(status)));
     }
-    text_append(to, "{\"messages\":");
-    append_json_bytes(to, buffer_bytes(&said));
+    json_t *outcome = JSON_OBJECT_OF({"messages", json_of_bytes(buffer_bytes(&said))});
     if (status == 0) {
-        text_append(to, ",\"answer\":");
+        json_append_open(to, outcome, "answer");
         output_read_back(answer, (size_t)lseek(answer, 0, SEEK_END), to);
+        text_append(to, "}");
+    } else {
+        json_append(to, outcome);
     }
-    text_append(to, "}");
     buffer_deinit(&said);
     (void)close(answer);
     (void)close(messages);

@@ -5,6 +5,7 @@
 #include "harness/explain/explained_run.h"
 #include "harness/explain/page.h"
 #include "reports/template.h"
+#include "server/text/json_values.h"
 #include "server/text/quoting.h"
 
 #include <errno.h>
@@ -63,32 +64,35 @@ static bool write_index(const char *directory, struct bytes data) {
     return is_written;
 }
 
+static json_t *json_of_shell_word(const char *text) {
+    struct buffer word = {0};
+    append_shell_word(&word, text);
+    json_t *json = json_of_bytes(buffer_bytes(&word));
+    buffer_deinit(&word);
+    return json;
+}
+
 bool tour_write(const char *directory) {
-    struct buffer path = {0}, word = {0}, data = {0};
+    struct buffer path = {0}, data = {0};
     append_format(&path, "%s%s/tour", directory[0] == '-' ? "./" : "", directory);
     buffer_put_u8(&path, 0);
     const char *folder = (const char *)path.data;
-    append_shell_word(&word, folder);
-    text_append(&data, "{\"folder\":");
-    append_json_bytes(&data, buffer_bytes(&word));
-    buffer_clear(&word);
-    append_shell_word(&word, program_invocation_name);
-    text_append(&data, ",\"program\":");
-    append_json_bytes(&data, buffer_bytes(&word));
     char playground[PATH_MAX];
     (void)snprintf(playground, sizeof playground, "%s/play.html", directory);
-    append_format(&data, ",\"hasPlayground\":%s", access(playground, F_OK) == 0 ? "true" : "false");
+    json_t *tour = JSON_OBJECT_OF({"folder", json_of_shell_word(folder)},
+                                  {"program", json_of_shell_word(program_invocation_name)},
+                                  {"hasPlayground", json_boolean(access(playground, F_OK) == 0)});
+    json_append_open(&data, tour, "runs");
     bool is_good = output_directory_make(folder);
     for (const char *yaml = TOUR_SCENARIOS; is_good && *yaml != 0; yaml += *yaml == '\f') {
         size_t size = strcspn(yaml, "\f");
-        text_append(&data, yaml == TOUR_SCENARIOS ? ",\"runs\":[" : ",");
+        text_append(&data, yaml == TOUR_SCENARIOS ? "[" : ",");
         is_good = add_run(folder, bytes_of(yaml, size), &data);
         yaml += size;
     }
     text_append(&data, "]}");
     is_good = is_good && write_index(directory, buffer_bytes(&data));
     buffer_deinit(&path);
-    buffer_deinit(&word);
     buffer_deinit(&data);
     return is_good;
 }

@@ -27,7 +27,7 @@
  * @typedef {[at: number, until: number, kind: number, host: number, other: number, key: number,
  *   ids: number[], text: string, turn?: string, deed?: [kind?: number, hasFailed?: boolean],
  *   hasFailed?: boolean, fault?: number]} FactRow
- * @typedef {{scenario: string, seed: number, nodes: number, end: number, hosts: string[],
+ * @typedef {{scenario: string, seed: string, nodes: number, end: number, hosts: string[],
  *   keys: Record<number, string>, facts: FactRow[], figures: Record<string, number>,
  *   property: string, figure: string, key: number, followed: number[], spans: number[][],
  *   verdict: string, proves: string, service: Service, requests: number[][], within: number[],

@@ -1,11 +1,11 @@
 #include "server/text/quoting.h"
 
 #include "engine/base/text.h"
-#include "engine/base/utf8.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 #include <strings.h>
+#include <utf8proc.h>
 
 #define LETTERS_AND_DIGITS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 
@@ -24,12 +24,37 @@ void append_format(struct buffer *to, const char *format, ...) {
     va_end(arguments);
 }
 
+/* A UTF-8 character, or a single byte that is not part of one. */
+struct character {
+    struct bytes bytes;
+    uint32_t number;
+    bool is_valid;
+};
+
+/* Takes the first one off a text that is not empty. */
+static struct character utf8_take(struct bytes *text) {
+    int32_t number;
+    utf8proc_ssize_t size = utf8proc_iterate(text->data, (utf8proc_ssize_t)text->size, &number);
+    struct character first = {bytes_slice(*text, 0, size > 0 ? (size_t)size : 1),
+                              size > 0 ? (uint32_t)number : text->data[0], size > 0};
+    *text = bytes_slice(*text, first.bytes.size, text->size - first.bytes.size);
+    return first;
+}
+
 bool is_utf8(struct bytes text) {
     while (text.size > 0) {
         if (!utf8_take(&text).is_valid)
             return false;
     }
     return true;
+}
+
+void append_as_utf8(struct buffer *to, struct bytes text) {
+    enum { CHARACTER_BYTES_MAX = 4 };
+    while (text.size > 0) {
+        uint8_t *room = buffer_reserve(to, CHARACTER_BYTES_MAX);
+        to->size += (size_t)utf8proc_encode_char((int32_t)utf8_take(&text).number, room);
+    }
 }
 
 /* Not a control character, and nothing that YAML forbids or takes for the end of a line. */
@@ -54,20 +79,6 @@ void append_json_bytes(struct buffer *to, struct bytes text) {
 
 void append_json_text(struct buffer *to, const char *text) {
     append_json_bytes(to, bytes_of_text(text));
-}
-
-void append_json_base64(struct buffer *to, struct bytes data) {
-    static const uint8_t DIGITS[] =
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    text_append(to, "\"");
-    for (size_t at = 0; at < data.size; at += 3) {
-        uint32_t group = 0;
-        for (size_t i = 0; i < 3; i++)
-            group = group << 8 | (at + i < data.size ? data.data[at + i] : 0);
-        for (size_t i = 0; i < 4; i++)
-            buffer_put_u8(to, at + i <= data.size ? DIGITS[group >> (18 - 6 * i) & 63] : '=');
-    }
-    text_append(to, "\"");
 }
 
 void append_yaml_text(struct buffer *to, const char *text) {

@@ -16,12 +16,13 @@
 __attribute__((format(printf, 2, 3))) void append_format(struct buffer *to, const char *format,
                                                          ...);
 bool is_utf8(struct bytes text);
+/* A byte NN that is not part of a character becomes U+00NN. */
+void append_as_utf8(struct buffer *to, struct bytes text);
 
-/* With the quotes around it. The result is a string of EDN and of YAML too. */
+/* A string in JSON's syntax, with its quotes, for YAML, EDN and the log, which must not allocate.
+ * All other JSON is written by Jansson (json_values.h). */
 void append_json_bytes(struct buffer *to, struct bytes text);
 void append_json_text(struct buffer *to, const char *text);
-/* A JSON string with the bytes in base64 (RFC 4648, padded). */
-void append_json_base64(struct buffer *to, struct bytes data);
 /* One value, in a block or between brackets. Quoted unless it is a simple word, path or number. */
 void append_yaml_text(struct buffer *to, const char *text);
 /* For HTML too: the inside of an element, or of an attribute in double quotes. */

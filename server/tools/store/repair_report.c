@@ -1,14 +1,11 @@
 #include "server/tools/store/repair_report.h"
 
-#include "server/text/json_values.h"
 #include "server/tools/store/subcommand_store.h"
 
 #include <inttypes.h>
 
 void repair_report_init(struct repair_report *report, bool json) {
-    *report = (struct repair_report){.json = json};
-    if (json)
-        fputs("{\"lost\":[", stdout);
+    *report = (struct repair_report){.json = json, .lost = json_array(), .aside = json_array()};
 }
 
 static void print_text(const char *name, const struct damage *damage) {
@@ -31,7 +28,6 @@ static void print_text(const char *name, const struct damage *damage) {
 void repair_report_lost(struct repair_report *report, const struct damage *damage) {
     char name[FILE_NAME_SIZE];
     file_name(damage->file, name);
-    bool first = report->lost++ == 0;
     if (!report->json) {
         print_text(name, damage);
         return;
@@ -41,21 +37,19 @@ void repair_report_lost(struct repair_report *report, const struct damage *damag
                        {"after", json_boolean(damage->after)});
     json_set_data(range, "from", buffer_bytes(&damage->from));
     json_set_data(range, "to", buffer_bytes(&damage->to));
-    puts(first ? "" : ",");
-    json_put(range);
+    json_add(report->lost, range);
 }
 
 void repair_report_aside(struct repair_report *report, struct file_id file, struct file_id kept) {
     char name[FILE_NAME_SIZE], other[FILE_NAME_SIZE];
     file_name(file, name);
     file_name(kept, other);
-    bool first = report->aside++ == 0;
     if (!report->json) {
         printf("set aside: %s, kept as %s\n", name, other);
         return;
     }
-    puts(first ? "],\"aside\":[" : ",");
-    json_put(JSON_OBJECT_OF({"file", json_of_text(name)}, {"kept", json_of_text(other)}));
+    json_add(report->aside,
+             JSON_OBJECT_OF({"file", json_of_text(name)}, {"kept", json_of_text(other)}));
 }
 
 void repair_report_say(const struct repair_report *report, const char *sentence) {
@@ -64,9 +58,7 @@ void repair_report_say(const struct repair_report *report, const char *sentence)
 }
 
 void repair_report_finish(struct repair_report *report, bool done) {
-    if (!report->json)
-        return;
-    if (report->aside == 0)
-        fputs("],\"aside\":[", stdout);
-    printf("\n],\"done\":%s}\n", done ? "true" : "false");
+    json_t *all = JSON_OBJECT_OF({"lost", report->lost}, {"aside", report->aside},
+                                 {"done", json_boolean(done)});
+    (report->json ? json_print : json_decref)(all);
 }

@@ -15,14 +15,14 @@
 #define DUNLIN_SERVER_REPAIR_REPORT_H
 
 #include "engine/store/live/damage.h"
+#include "server/text/json_values.h"
 
 struct repair_report {
     bool json;
-    uint32_t lost, aside; /* said so far */
+    json_t *lost, *aside; /* for programs, which get them at the end */
 };
 
 void repair_report_init(struct repair_report *report, bool json);
-/* Before any file is set aside. */
 void repair_report_lost(struct repair_report *report, const struct damage *damage);
 void repair_report_aside(struct repair_report *report, struct file_id file, struct file_id kept);
 /* A sentence for people. */

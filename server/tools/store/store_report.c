@@ -8,15 +8,17 @@
 enum { TEXT_MAX = 400 };
 
 void store_report_init(struct store_report *report, bool json, bool quiet, uint64_t file_count) {
-    *report = (struct store_report){
-        .json = json, .quiet = quiet, .file_count = file_count, .listed = json_array()};
+    *report = (struct store_report){.json = json,
+                                    .quiet = quiet,
+                                    .file_count = file_count,
+                                    .listed = json_array(),
+                                    .files = json_array()};
     clock_gettime(CLOCK_MONOTONIC, &report->begun);
-    if (json && !quiet)
-        fputs("{\"files\":[", stdout);
 }
 
 void store_report_deinit(struct store_report *report) {
     json_decref(report->listed);
+    json_decref(report->files);
     free(report->damaged);
 }
 
@@ -87,10 +89,10 @@ void store_report_end(struct store_report *report, const char *summary, ...) {
         return;
     clear_progress(report);
     if (report->json) {
-        puts(report->files_done > 1 ? "," : "");
-        json_put(JSON_OBJECT_OF(
-            {"file", json_of_text(name)}, {"sound", json_boolean(report->file_problems == 0)},
-            {"summary", json_of_text(text)}, {"problems", json_incref(report->listed)}));
+        json_add(report->files, JSON_OBJECT_OF({"file", json_of_text(name)},
+                                               {"sound", json_boolean(report->file_problems == 0)},
+                                               {"summary", json_of_text(text)},
+                                               {"problems", json_copy(report->listed)}));
         return;
     }
     if (report->file_problems == 0)
@@ -105,9 +107,10 @@ void store_report_finish(struct store_report *report) {
         return;
     clear_progress(report);
     if (report->json)
-        printf("\n],\"sound\":%s,\"damaged_files\":%llu,\"problems\":%llu}\n",
-               report->problems == 0 ? "true" : "false", (unsigned long long)report->damaged_files,
-               (unsigned long long)report->problems);
+        json_print(JSON_OBJECT_OF({"files", json_incref(report->files)},
+                                  {"sound", json_boolean(report->problems == 0)},
+                                  {"damaged_files", json_of_count(report->damaged_files)},
+                                  {"problems", json_of_count(report->problems)}));
     else if (report->problems == 0)
         printf("sound: %llu files\n", (unsigned long long)report->files_done);
     else if (report->has_wrong_totals)

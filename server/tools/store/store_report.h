@@ -24,6 +24,7 @@ struct store_report {
     struct file_id file;     /* the present one */
     uint64_t file_problems;  /* of it */
     json_t *listed;          /* its problems, for programs */
+    json_t *files;           /* those that are done, likewise */
     struct file_id *damaged; /* files with problems */
     struct timespec begun;
     bool shows_progress;

@@ -13,6 +13,7 @@
 #include "harness/run/run_internal.h"
 #include "harness/scenario/scenario_memory.h"
 #include "server/memory/machine_memory.h"
+#include "server/text/json_values.h"
 #include "server/text/quoting.h"
 
 #include <malloc.h>
@@ -106,24 +107,23 @@ static int compare_times(const void *left, const void *right) {
 }
 
 /* Seconds until half of the nodes had done it, and until all had; null: they never did. */
-static void print_moments(const char *name, struct moments *moments, uint32_t count,
-                          uint64_t since) {
+static void add_moments(json_t *result, const char *name, struct moments *moments, uint32_t count,
+                        uint64_t since) {
     CHECK(count > 0);
     for (uint32_t i = 0; i < count; i++)
         moments->at[i] = moments->at[i] == 0 ? UINT64_MAX : moments->at[i];
     qsort(moments->at, count, sizeof moments->at[0], compare_times);
     for (uint32_t is_all = 0; is_all < 2; is_all++) {
         uint64_t at = moments->at[is_all ? count - 1 : count / 2];
-        printf("\"%s_%s\": ", name, is_all ? "all" : "half");
-        if (at == UINT64_MAX)
-            printf("null, ");
-        else
-            printf("%.4f, ", (double)(at - since) / 1e9);
+        char key[32];
+        (void)snprintf(key, sizeof key, "%s_%s", name, is_all ? "all" : "half");
+        json_set(result, key,
+                 at == UINT64_MAX ? json_null() : json_of_decimal((double)(at - since) / 1e9, 4));
     }
 }
 
 /* The most and the fewest replicas of partitions that a node has, over the mean. */
-static void print_balance(const struct node *node, uint32_t nodes, uint32_t copies) {
+static void add_balance(json_t *result, const struct node *node, uint32_t nodes, uint32_t copies) {
     const struct ring *ring = node_ring(node);
     uint32_t owned[SCENARIO_NODES_MAX] = {0}, most = 0, fewest = UINT32_MAX;
     for (uint32_t i = 0; i < ring->partition_count * copies; i++)
@@ -133,7 +133,8 @@ static void print_balance(const struct node *node, uint32_t nodes, uint32_t copi
         fewest = owned[i] < fewest ? owned[i] : fewest;
     }
     double mean = (double)ring->partition_count * copies / nodes;
-    printf("\"fullest\": %.3f, \"emptiest\": %.3f, ", most / mean, fewest / mean);
+    json_set(result, "fullest", json_of_decimal(most / mean, 3));
+    json_set(result, "emptiest", json_of_decimal(fewest / mean, 3));
 }
 
 /* --- the run ---------------------------------------------------------------------------------- */
@@ -174,21 +175,24 @@ int main(int count, char **arguments) {
     struct run *run = watch.run = run_create(scenario, strtoull(arguments[3], NULL, 0));
     run_watch_marks(run, &watch, note_mark);
     go_to(run, IDLE_FROM);
-    printf("{\"nodes\": %u, \"partitions\": %u, ", nodes, scenario->cluster.node.partition_count);
-    print_balance(run->nodes[0].node, nodes, scenario->cluster.keyspaces[0].n);
+    json_t *result =
+        JSON_OBJECT_OF({"nodes", json_integer(nodes)},
+                       {"partitions", json_integer(scenario->cluster.node.partition_count)});
+    add_balance(result, run->nodes[0].node, nodes, scenario->cluster.keyspaces[0].n);
     world_observe(run->world, &(struct world_observer){.context = &watch, .effect = note_effect});
     go_to(run, CHANGE_AT);
     world_observe(run->world, NULL);
     double node_seconds = (double)nodes * (CHANGE_AT - IDLE_FROM);
-    printf("\"idle_sends\": %.1f, \"idle_bytes\": %.0f, ", (double)watch.sends / node_seconds,
-           (double)watch.bytes / node_seconds);
+    json_set(result, "idle_sends", json_of_decimal((double)watch.sends / node_seconds, 1));
+    json_set(result, "idle_bytes", json_of_decimal((double)watch.bytes / node_seconds, 0));
     go_to(run, END_AT);
-    print_moments("map", &watch.has_map, nodes, watch.chosen_at);
-    print_moments("suspect", &watch.suspects, nodes - 1, at_second(FAILURE_AT).nanoseconds);
+    add_moments(result, "map", &watch.has_map, nodes, watch.chosen_at);
+    add_moments(result, "suspect", &watch.suspects, nodes - 1, at_second(FAILURE_AT).nanoseconds);
     /* What a node gives back is what it held. The run cannot go on after that. */
     uint64_t before = bytes_lent;
     node_destroy(run->nodes[nodes / 2].node);
-    printf("\"false_suspicions\": %llu, \"node_bytes\": %llu}\n",
-           (unsigned long long)watch.false_suspicions, (unsigned long long)(before - bytes_lent));
+    json_set(result, "node_bytes", json_of_count(before - bytes_lent));
+    json_set(result, "false_suspicions", json_of_count(watch.false_suspicions));
+    json_print(result);
     return EXIT_PASSED;
 }

@@ -127,29 +127,21 @@ static json_t *json_of_result(const struct bench_results *results, uint32_t size
     return result;
 }
 
-/* Without its line feed. */
-static void print_line(const char *before, json_t *value, FILE *to) {
-    struct buffer line = {0};
-    json_append_line(&line, value);
-    fprintf(to, "%s%.*s", before, (int)line.size - 1, (const char *)line.data);
-    buffer_deinit(&line);
-}
-
-/* A line for each result, so that files of two runs can be compared. */
+/* Indented, so that files of two runs can be compared. */
 void bench_report_json(const struct bench_results *results, FILE *to) {
-    print_line("{\n  \"settings\": ", json_of_settings(results->options), to);
-    fprintf(to, ",\n  \"results\": [");
-    const char *between = "\n    ";
+    json_t *rows = json_array();
     for (uint32_t size = 0; size < results->size_count; size++) {
         for (uint32_t workload = 0; workload < BENCH_WORKLOADS; workload++) {
             for (uint32_t engine = 0; engine < BENCH_ENGINES; engine++) {
                 struct bench_result median;
-                if (!bench_results_median(results, size, workload, engine, &median))
-                    continue;
-                print_line(between, json_of_result(results, size, workload, engine, &median), to);
-                between = ",\n    ";
+                if (bench_results_median(results, size, workload, engine, &median))
+                    json_add(rows, json_of_result(results, size, workload, engine, &median));
             }
         }
     }
-    fprintf(to, "\n  ]\n}\n");
+    json_t *all =
+        JSON_OBJECT_OF({"settings", json_of_settings(results->options)}, {"results", rows});
+    (void)json_dumpf(all, to, JSON_STYLE | JSON_INDENT(2));
+    (void)fputc('\n', to);
+    json_decref(all);
 }

@@ -187,9 +187,7 @@ static void every_arrow_of_a_trace_has_two_ends(void **state) {
 
 /* Nanoseconds, of a field in microseconds. */
 static uint64_t time_of(const char *line, const char *field) {
-    char *end;
-    uint64_t microseconds = strtoull(strstr(line, field) + strlen(field), &end, 10);
-    return microseconds * 1000 + strtoull(end + 1, NULL, 10);
+    return (uint64_t)(strtod(strstr(line, field) + strlen(field), NULL) * 1000 + 0.5);
 }
 
 /* Perfetto complains of spans of one track that overlap. */

@@ -1,6 +1,5 @@
 #include "harness/observe/state_log.h"
 #include "server/text/json_values.h"
-#include "server/text/quoting.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -20,8 +19,8 @@ static void a_long_track_is_bounded_exact_at_the_focus_and_true_elsewhere(void *
     uint64_t moment = (uint64_t)FOCUS * APART;
     struct state_log log = {.focus.moments = {moment, moment}};
     for (unsigned i = 0; i < CHANGES; i++) {
-        append_format(&log.value, "%1000u", i);
-        state_log_put(&log, (struct track_name){.kind = TRACK_LOG}, (uint64_t)i * APART);
+        state_log_put(&log, (struct track_name){.kind = TRACK_LOG}, (uint64_t)i * APART,
+                      json_sprintf("%998u", i));
     }
     assert_in_range(log.kinds[TRACK_LOG].bytes, 1, 49 << 20);
     struct buffer text = {0};
@@ -32,7 +31,8 @@ static void a_long_track_is_bounded_exact_at_the_focus_and_true_elsewhere(void *
     unsigned near = 0, far = 0;
     for (size_t i = 0; i + 1 < json_array_size(samples); i++) {
         const json_t *sample = json_array_get(samples, i);
-        json_int_t value = number_at(sample, 2), until = number_at(sample, 1);
+        json_int_t value = strtoll(json_string_value(json_array_get(sample, 2)), NULL, 10);
+        json_int_t until = number_at(sample, 1);
         assert_int_equal(number_at(sample, 0), value * APART);
         assert_int_equal(until != 0 ? until : number_at(json_array_get(samples, i + 1), 0),
                          (value + 1) * APART);
@@ -50,8 +50,8 @@ static void the_key_in_focus_is_shown_however_late_it_came(void **state) {
     (void)state;
     struct state_log log = {.focus.key = STATE_KEYS_MAX + 1};
     for (uint32_t key = 0; key <= log.focus.key; key++) {
-        append_format(&log.value, "{}");
-        state_log_put(&log, (struct track_name){.kind = TRACK_KEY, .subject = key}, 0);
+        state_log_put(&log, (struct track_name){.kind = TRACK_KEY, .subject = key}, 0,
+                      json_object());
         assert_int_equal(state_log_shows_key(&log, &log.focus, key), key != STATE_KEYS_MAX);
     }
     state_log_deinit(&log);

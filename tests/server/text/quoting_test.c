@@ -31,24 +31,27 @@ static void json_holds_only_utf8(void **state) {
     SAYS(append_json_text(&to, "\xed\xa0\x80"), "\"\\u00ed\\u00a0\\u0080\"");
 }
 
-static void base64_is_padded(void **state) {
-    (void)state;
-    SAYS(append_json_base64(&to, bytes_of_text("")), "\"\"");
-    SAYS(append_json_base64(&to, bytes_of_text("bird")), "\"YmlyZA==\"");
-    SAYS(append_json_base64(&to, bytes_of_text("birds")), "\"YmlyZHM=\"");
-    SAYS(append_json_base64(&to, bytes_of_text("dunlin")), "\"ZHVubGlu\"");
-}
-
 static json_t *with_data(const char *data) {
     json_t *object = json_object();
     json_set_data(object, "key", bytes_of_text(data));
     return object;
 }
 
+static void base64_is_padded(void **state) {
+    (void)state;
+    static const char *const CASES[][2] = {
+        {"\377", "/w=="}, {"\377a", "/2E="}, {"\377ab", "/2Fi"}, {"bird\373\377", "YmlyZPv/"}};
+    for (size_t i = 0; i < sizeof CASES / sizeof CASES[0]; i++) {
+        json_t *object = with_data(CASES[i][0]);
+        assert_string_equal(json_string_value(json_object_get(object, "key_base64")), CASES[i][1]);
+        json_decref(object);
+    }
+}
+
 static void data_that_is_not_utf8_is_also_written_in_base64(void **state) {
     (void)state;
-    SAYS(json_append(&to, with_data("\xc3\xbc")), "{\"key\":\"\xc3\xbc\"}");
-    SAYS(json_append(&to, with_data("\xfc")), "{\"key\":\"\\u00fc\",\"key_base64\":\"/A==\"}");
+    SAYS(json_append(&to, with_data("\xc3\xbc")), "{\"key\":\"\\u00FC\"}");
+    SAYS(json_append(&to, with_data("\xfc")), "{\"key\":\"\\u00FC\",\"key_base64\":\"/A==\"}");
 }
 
 static void json_numbers_keep_all_digits_and_fields_their_order(void **state) {
@@ -56,15 +59,38 @@ static void json_numbers_keep_all_digits_and_fields_their_order(void **state) {
     SAYS(json_append(&to, JSON_OBJECT_OF({"z", json_of_count(UINT64_MAX)},
                                          {"a", json_of_decimal(0.25, 4)},
                                          {"m", json_of_known(false, 1)})),
-         "{\"z\":18446744073709551615,\"a\":0.2500,\"m\":null}");
+         "{\"z\":\"18446744073709551615\",\"a\":0.25,\"m\":null}");
+    SAYS(json_append(&to, json_of_decimal(0.07000001, 3)), "0.07");
+    SAYS(json_append(&to, json_of_decimal(86400e6 + 0.001, 3)), "86400000000.001");
+    SAYS(json_append(&to, json_of_decimal(41.7, 0)), "42");
 }
 
-/* U+FFFF is how json_values.c marks what it writes as it is. */
-static void no_text_leaves_its_json_string(void **state) {
+static void every_count_is_read_back(void **state) {
     (void)state;
-    SAYS(json_append(&to,
-                     json_of_lines(bytes_of_text("\xef\xbf\xbftrue\n\"\xef\xbf\xbf,\\\n\nend"))),
-         "[\"\\ufffftrue\",\"\\\"\\uffff,\\\\\",\"\",\"end\"]");
+    static const uint64_t COUNTS[] = {0, (1ULL << 53) + 1, INT64_MAX, 1ULL << 63, UINT64_MAX};
+    uint64_t count;
+    for (size_t i = 0; i < sizeof COUNTS / sizeof COUNTS[0]; i++) {
+        struct buffer text = {0};
+        json_append(&text, json_of_count(COUNTS[i]));
+        json_t *value = json_loadb((const char *)text.data, text.size, JSON_DECODE_ANY, NULL);
+        assert_true(json_read_count(value, &count));
+        assert_int_equal(count, COUNTS[i]);
+        assert_int_equal(json_is_integer(value), count <= INT64_MAX);
+        json_decref(value);
+        buffer_deinit(&text);
+    }
+    json_t *others = json_pack("[i f s s s n]", -1, 1.5, "", "7x", "18446744073709551616");
+    for (size_t i = 0; i <= json_array_size(others); i++)
+        assert_false(json_read_count(json_array_get(others, i), &count));
+    json_decref(others);
+}
+
+static void no_text_leaves_its_json_string_or_line(void **state) {
+    (void)state;
+    SAYS(json_append(&to, json_of_lines(bytes_of_text("\xe2\x80\xa8\xc2\x9b\n\",\\\n\nend"))),
+         "[\"\\u2028\\u009B\",\"\\\",\\\\\",\"\",\"end\"]");
+    SAYS(json_append(&to, json_of_text("\xc0\x80\xed\xa0\x80\xf4\x90\xc3")),
+         "\"\\u00C0\\u0080\\u00ED\\u00A0\\u0080\\u00F4\\u0090\\u00C3\"");
     SAYS(json_append(&to, json_of_bytes(bytes_of("a\0b", 3))), "\"a\\u0000b\"");
 }
 
@@ -130,7 +156,8 @@ int main(void) {
         cmocka_unit_test(base64_is_padded),
         cmocka_unit_test(data_that_is_not_utf8_is_also_written_in_base64),
         cmocka_unit_test(json_numbers_keep_all_digits_and_fields_their_order),
-        cmocka_unit_test(no_text_leaves_its_json_string),
+        cmocka_unit_test(every_count_is_read_back),
+        cmocka_unit_test(no_text_leaves_its_json_string_or_line),
         cmocka_unit_test(yaml_reads_back_the_text_that_was_quoted),
         cmocka_unit_test(xml_holds_no_markup_of_others),
         cmocka_unit_test(a_line_stays_one_line),

@@ -1,7 +1,8 @@
 #include "engine/node/client/metrics/metric_writer.h"
 
 #include "engine/base/text.h"
-#include "engine/base/utf8.h"
+
+#include <utf8proc.h>
 
 /* --- what precedes the values ----------------------------------------------------------------- */
 
@@ -64,15 +65,18 @@ bool metric_begin(struct metric_writer *writer, const struct metric *metric) {
  * characters, appear as the text \xNN. */
 static void append_escaped(struct buffer *to, struct bytes value) {
     while (value.size > 0) {
-        struct character character = utf8_take(&value);
-        if (character.number == '\n') {
+        int32_t number; /* -1: the first byte begins no character */
+        utf8proc_ssize_t size = utf8proc_iterate(value.data, (utf8proc_ssize_t)value.size, &number);
+        struct bytes character = bytes_slice(value, 0, size > 0 ? (size_t)size : 1);
+        value = bytes_slice(value, character.size, value.size - character.size);
+        if (number == '\n') {
             text_append(to, "\\n");
-        } else if (!character.is_valid || character.number < ' ') {
+        } else if (number < ' ') {
             text_append(to, "\\");
-            text_append_quoted(to, character.bytes, 1);
+            text_append_quoted(to, character, 1);
         } else {
-            text_append(to, character.number == '"' || character.number == '\\' ? "\\" : "");
-            buffer_append(to, character.bytes);
+            text_append(to, number == '"' || number == '\\' ? "\\" : "");
+            buffer_append(to, character);
         }
     }
 }

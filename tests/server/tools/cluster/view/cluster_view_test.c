@@ -309,7 +309,7 @@ static void each_figure_comes_under_its_name(void **state) {
     (void)run_program(status, output, sizeof output);
     static const char WANTED[] =
         "\"state\":\"up\",\"problem\":\"\",\"expiry_waits_for\":\"\",\"clock_warning\":\"\","
-        "\"slow\":null,\"share\":0.2500,\"bytes\":1415,\"keys\":13,"
+        "\"slow\":null,\"share\":0.25,\"bytes\":1415,\"keys\":13,"
         "\"clients\":12,\"uptime_seconds\":11,\"hints_kept\":16,\"hints_due\":21,"
         "\"partitions_to_fetch\":2,\"partitions_to_compare\":0,"
         "\"filled_percent\":22,\"filled_in_seconds\":23,\"damages\":18,"
