@@ -153,7 +153,8 @@ void results_add(struct results *results, const struct run_report *run) {
     held_bounds_add(&results->bounds, report);
     add_measurements(results, report);
     bool is_new = causes_add(&results->causes, report);
-    run_report_append_json(report, &json);
+    if (results->settings.jsonl || results->lines != NULL)
+        run_report_append_json(report, &json);
     print_run(results, report, &json, is_new || (!has_failed && code != EXIT_PASSED));
     if (results->lines != NULL) {
         fwrite(json.data, 1, json.size, results->lines);

@@ -28,7 +28,7 @@ struct shard {
     FILE *lines;
     char *line;
     size_t line_capacity;
-    struct run_line *parsed;
+    struct json_t *parsed; /* the last line, which has the report's texts */
 };
 
 /* "out/shard-2-of-8", or "out" when there is only one. */
@@ -40,7 +40,7 @@ bool shard_write_head(const struct shard *shard, uint64_t digest);
 /* False when the directory has no results; says so. Must be closed either way. The files that
  * kept the shard from running are added to `bad_files`. */
 bool shard_open(struct shard *shard, const char *directory, struct bad_files *bad_files);
-/* False at the end, and at a line that was not written whole. */
+/* False at the end, at a line that was not written whole, and at a bad one, which it names. */
 bool shard_next(struct shard *shard, struct run_report *report);
 void shard_close(struct shard *shard);
 

@@ -32,14 +32,24 @@ bool figure_find(const char *name, enum figure *figure) {
     return false;
 }
 
+enum joining { JOINING_UNKNOWN, JOINING_MOST, JOINING_LEAST, JOINING_SUM };
+
 /* A figure's name tells its kind, as it tells the unit of a bound. */
+static enum joining joining_of(const char *name) {
+    if (strstr(name, "_max") != NULL || strstr(name, "seconds") != NULL ||
+        strstr(name, "_per_") != NULL)
+        return JOINING_MOST;
+    return strstr(name, "permille") != NULL ? JOINING_LEAST : JOINING_SUM;
+}
+
 void figures_join(uint64_t all[FIGURE_COUNT], const uint64_t run[FIGURE_COUNT], bool is_first) {
+    static enum joining joinings[FIGURE_COUNT];
     for (size_t i = 0; i < FIGURE_COUNT; i++) {
-        bool is_peak = strstr(NAMES[i], "_max") != NULL || strstr(NAMES[i], "seconds") != NULL ||
-                       strstr(NAMES[i], "_per_") != NULL;
-        if (is_peak)
+        if (joinings[i] == JOINING_UNKNOWN)
+            joinings[i] = joining_of(NAMES[i]);
+        if (joinings[i] == JOINING_MOST)
             all[i] = run[i] > all[i] ? run[i] : all[i];
-        else if (strstr(NAMES[i], "permille") != NULL)
+        else if (joinings[i] == JOINING_LEAST)
             all[i] = is_first || run[i] < all[i] ? run[i] : all[i];
         else
             all[i] += run[i];

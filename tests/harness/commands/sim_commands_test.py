@@ -336,6 +336,33 @@ class Commands(unittest.TestCase):
             said = self.run_sim("run", "good.yaml", "--json", "--timeout", "0", "--out", "out")
             self.assertEqual(text_of("out/results.json"), said)
 
+    def test_the_largest_seeds_and_their_hashes_survive_a_merge(self):
+        self.write("good.yaml", GOOD)
+        for first, kinds in (2**63 - 1, [int, str]), (2**64 - 2, [str, str]):
+            said = self.run_sim("run", "good.yaml", "--seeds", f"{first}..{first + 1}", "--jsonl",
+                                "--out", "out")
+            seeds = [json.loads(line)["seed"] for line in said.splitlines()]
+            self.assertEqual(seeds, [kind(first + i) for i, kind in enumerate(kinds)])
+            self.assertEqual(self.run_sim("merge", "out", "--jsonl"), said)
+
+    def test_merge_names_a_line_that_is_wrong(self):
+        self.write("good.yaml", GOOD)
+        said = self.run_sim("run", "good.yaml", "--seeds", "1..2", "--jsonl", "--out", "out")
+        first, second = said.splitlines(keepends=True)
+        run = json.loads(second)
+        wrong = {"seed": -1, "hash": 7, "result": "won", "nodes": [{}] * 1000, "clients": [3],
+                 "figures": [], "cpu_seconds": 1e30, "known": "yes"}
+        lines = {f'"{name}" is missing or wrong': json.dumps(run | {name: value}) + "\n"
+                 for name, value in wrong.items()}
+        lines['"scenario" is missing'] = "[]\n"
+        lines["too big integer"] = json.dumps(run | {"seed": 2**63}) + "\n"
+        lines["'}' expected"] = second.replace(", ", " ", 1)
+        for cause, line in lines.items():
+            self.write("out/results.jsonl", first + line)
+            done = subprocess.run([SIM, "merge", "out"], capture_output=True, text=True)
+            self.assertEqual(done.returncode, 5, cause)
+            self.assertIn(f"cannot read line 2 of out/results.jsonl: {cause}", done.stderr)
+
     def test_a_tradeoff_and_freshness_measure_what_a_history_tells(self):
         calm = self.write("calm.yaml", QUORUMS % ", keyspace: {r: 1, w: 3}")
         self.run_sim("replay", calm, "--seed", "1", "--history", "run.json")
