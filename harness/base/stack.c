@@ -4,8 +4,8 @@
 
 #include <elfutils/libdwfl.h>
 #include <execinfo.h>
+#include <link.h>
 #include <string.h>
-#include <unistd.h>
 
 enum { FRAMES_MAX = 64 };
 
@@ -32,16 +32,16 @@ static int place_of(Dwfl_Module *program, void *const *frames, int count, const 
 }
 
 void stack_append(struct buffer *to, const char *last) {
-    static const Dwfl_Callbacks CALLBACKS = {.find_elf = dwfl_linux_proc_find_elf,
-                                             .find_debuginfo = find_no_debuginfo};
+    static const Dwfl_Callbacks CALLBACKS = {.find_debuginfo = find_no_debuginfo};
     void *frames[FRAMES_MAX];
     int count = backtrace(frames, FRAMES_MAX);
     Dwfl *process = dwfl_begin(&CALLBACKS);
     if (process == NULL)
         return;
-    (void)dwfl_linux_proc_report(process, getpid());
+    /* This name of the program's file also holds after a build has replaced that. */
+    Dwfl_Module *program =
+        dwfl_report_elf(process, "program", "/proc/self/exe", -1, _r_debug.r_map->l_addr, true);
     (void)dwfl_report_end(process, NULL, NULL);
-    Dwfl_Module *program = dwfl_addrmodule(process, (uintptr_t)&CALLBACKS);
     /* Behind this function comes the one that tells of the check. */
     int first = place_of(program, frames, count, __func__) + 2;
     for (int i = first; i < count; i++) {
