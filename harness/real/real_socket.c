@@ -207,7 +207,7 @@ static void on_connected(uv_connect_t *request, int status) {
     struct real_socket *socket = stream->data;
     socket->is_connected = status == 0;
     /* A read of no bytes begins the TLS handshake, and a failed one ends the socket. */
-    on_read(stream, status, &(uv_buf_t){0});
+    on_read(stream, status == 0 ? 0 : UV_EOF, &(uv_buf_t){0});
 }
 
 void socket_connect(struct real_socket *socket, struct real_port port,
