@@ -41,9 +41,8 @@ void daemon_deinit(struct real_node *node) {
     process_kill(&node->process);
     close(node->clients.descriptor);
     close(node->peers.descriptor);
-    if (!node->listener.is_open)
-        close(node->proxy.descriptor);
     socket_close(&node->listener);
+    close(node->proxy.descriptor);
     socket_close(&node->asking);
     buffer_deinit(&node->log_lines);
     LIST_DEINIT(&node->links);

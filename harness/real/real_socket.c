@@ -72,12 +72,12 @@ static void write_output(struct real_socket *socket) {
         uv_buf_t piece = {.base = (char *)bytes->data, .len = bytes->size};
         write->bytes = *bytes;
         *bytes = (struct buffer){0};
-        if (uv_write(&write->request, socket->stream, &piece, 1, on_written) != 0)
+        if (uv_write(&write->request, &socket->uv->stream, &piece, 1, on_written) != 0)
             on_written(&write->request, 0);
     }
     if (socket->ends_output && socket->output.size == 0) {
         uv_shutdown_t *request = memory_allocate(sizeof *request);
-        if (uv_shutdown(request, socket->stream, on_shut_down) != 0)
+        if (uv_shutdown(request, &socket->uv->stream, on_shut_down) != 0)
             on_shut_down(request, 0);
         socket->ends_output = false;
     }
@@ -116,9 +116,9 @@ void socket_update(struct real_socket *socket) {
     if (!socket->is_connected)
         return;
     if (socket->has_ended || socket->is_full)
-        (void)uv_read_stop(socket->stream);
+        (void)uv_read_stop(&socket->uv->stream);
     else
-        (void)uv_read_start(socket->stream, lend_room, on_read);
+        (void)uv_read_start(&socket->uv->stream, lend_room, on_read);
     if (!socket->has_ended)
         write_output(socket);
 }
@@ -143,25 +143,30 @@ void sockets_wait(uv_loop_t *loop, struct duration most) {
 /* --- opening and closing ---------------------------------------------------------------------- */
 
 static uv_tcp_t *begin(struct real_socket *socket) {
-    uv_tcp_t *tcp = memory_allocate(sizeof *tcp);
-    CHECK(!socket->is_open && uv_tcp_init(socket->loop, tcp) == 0 && uv_tcp_nodelay(tcp, 1) == 0);
+    CHECK(!socket->is_open);
+    socket->uv = memory_allocate(sizeof *socket->uv);
+    uv_tcp_t *tcp = &socket->uv->tcp;
+    CHECK(uv_tcp_init(socket->loop, tcp) == 0 && uv_tcp_nodelay(tcp, 1) == 0);
     tcp->data = socket;
-    socket->stream = (uv_stream_t *)tcp;
     socket->is_open = true;
     return tcp;
 }
 
-static void on_dialled(uv_stream_t *stream, int status) {
-    struct real_socket *listener = stream->data;
-    if (status != 0)
-        real_give_up("cannot accept a connection: %s", uv_strerror(status));
+static void on_dialled(uv_poll_t *poll, int, int) {
+    struct real_socket *listener = poll->data;
     listener->on_news(listener->owner);
 }
 
+/* uv_listen() can go on accepting for as long as anybody waits. After a stall, nodes dial again
+ * faster than inode_of() can name them, so it would never return. */
 void socket_listen(struct real_socket *socket, struct real_port port) {
-    int status = uv_tcp_open(begin(socket), port.descriptor);
-    if (status != 0 || (status = uv_listen(socket->stream, SOMAXCONN, on_dialled)) != 0)
-        real_give_up("cannot listen on 127.0.0.1:%u: %s", port.number, uv_strerror(status));
+    if (listen(port.descriptor, SOMAXCONN) != 0)
+        real_give_up("cannot listen on 127.0.0.1:%u: %s", port.number, strerror(errno));
+    socket->uv = memory_allocate(sizeof *socket->uv);
+    CHECK(uv_poll_init(socket->loop, &socket->uv->poll, port.descriptor) == 0 &&
+          uv_poll_start(&socket->uv->poll, UV_READABLE, on_dialled) == 0);
+    socket->uv->poll.data = socket;
+    socket->is_open = true;
 }
 
 static unsigned long long inode_of(uint16_t from, uint16_t to) {
@@ -185,15 +190,18 @@ static unsigned long long inode_of(uint16_t from, uint16_t to) {
 bool socket_accept(const struct real_socket *listener, struct real_socket *accepted,
                    unsigned long long *inode) {
     enum { TRIES = 3 }; /* a table that changes while it is read may skip a line */
-    struct sockaddr_in from = {0}, to = {0};
-    int size = sizeof from;
-    uv_tcp_t *tcp = begin(accepted);
-    if (uv_accept(listener->stream, accepted->stream) != 0 ||
-        uv_tcp_getpeername(tcp, (struct sockaddr *)&from, &size) != 0 ||
-        uv_tcp_getsockname(tcp, (struct sockaddr *)&to, &size) != 0)
+    struct sockaddr_in from = {0};
+    socklen_t size = sizeof from;
+    int listening = -1;
+    CHECK(uv_fileno(&listener->uv->handle, &listening) == 0);
+    int descriptor = accept4(listening, (struct sockaddr *)&from, &size, SOCK_CLOEXEC);
+    if (descriptor < 0 && (errno == EMFILE || errno == ENFILE))
+        real_give_up("cannot accept a connection: %s", strerror(errno));
+    if (descriptor < 0)
         return false;
     for (int i = 0; inode != NULL && i < TRIES && (i == 0 || *inode == 0); i++)
-        *inode = inode_of(ntohs(from.sin_port), ntohs(to.sin_port));
+        *inode = inode_of(ntohs(from.sin_port), port_of(listening));
+    CHECK(uv_tcp_open(begin(accepted), descriptor) == 0);
     accepted->is_connected = true;
     socket_update(accepted);
     return true;
@@ -228,7 +236,7 @@ static void on_closed(uv_handle_t *handle) {
 void socket_close(struct real_socket *socket) {
     if (!socket->is_open)
         return;
-    uv_close((uv_handle_t *)socket->stream, on_closed);
+    uv_close(&socket->uv->handle, on_closed);
     tls_session_close(socket->tls);
     buffer_deinit(&socket->input);
     buffer_deinit(&socket->output);

@@ -21,10 +21,10 @@ struct real_socket {
     void (*on_news)(void *owner); /* must not close any socket */
     void *owner;
     bool is_open, is_connected;
-    bool has_ended;      /* nothing follows what `input` has */
-    bool ends_output;    /* the output ends after what `output` has */
-    bool is_full;        /* its owner takes nothing for now */
-    uv_stream_t *stream; /* outlives the socket, until the loop has closed it */
+    bool has_ended;          /* nothing follows what `input` has */
+    bool ends_output;        /* the output ends after what `output` has */
+    bool is_full;            /* its owner takes nothing for now */
+    union uv_any_handle *uv; /* outlives the socket, until the loop has closed it */
     struct tls_session *tls;
     struct buffer input, output; /* plain text; the output waits here for the handshakes */
     struct buffer encrypted;     /* what TLS has yet to send */
@@ -42,10 +42,10 @@ struct tls_context *sockets_trust(const char *authority);
 /* Waits until a socket has news, but no longer than `most`. */
 void sockets_wait(uv_loop_t *loop, struct duration most);
 
-/* Takes the port's descriptor over. */
+/* Calls `on_news` once in each sockets_wait() while somebody waits. The port must stay open for as
+ * long as the socket. */
 void socket_listen(struct real_socket *socket, struct real_port port);
-/* For the listener's `on_news`. False when the dialler has gone; close `accepted` either way.
- * `inode` is that of the dialler's socket; 0: not known, or not wanted. */
+/* False when nobody waits. `inode` is that of the dialler's socket; 0: not known, or not wanted. */
 bool socket_accept(const struct real_socket *listener, struct real_socket *accepted,
                    unsigned long long *inode);
 /* `tls` may be null. A refusal shows as `has_ended`. */
