@@ -88,37 +88,13 @@ bool shard_open(struct shard *shard, const char *directory, struct bad_files *ba
     return shard->lines != NULL || cannot_read(path, strerror(errno));
 }
 
-/* Jansson's time grows with the text, most of a line is figures, and two thirds of those are 0, as
- * an absent one is. So they are cut out of the line. Returns its new size. Quotes within strings
- * are escaped, so no text can pass for the beginning of the figures. */
-static size_t drop_zero_figures(char *line, size_t size) {
-    static const char BEGINNING[] = "\"figures\": {", ZERO[] = "\": 0, ";
-    char *to = line, *from = line, *end = line + size;
-    for (char *at = line; (at = strstr(at, BEGINNING)) != NULL;) {
-        at += strlen(BEGINNING);
-        for (char *quote; *at == '"' && (quote = strpbrk(at + 1, "\"\\")) != NULL;) {
-            char *next = quote + strcspn(quote, ",}");
-            if (strncmp(next, ", ", 2) != 0)
-                break;
-            if (strncmp(quote, ZERO, strlen(ZERO)) == 0) {
-                to = (char *)memmove(to, from, (size_t)(at - from)) + (at - from);
-                from = next + 2;
-            }
-            at = next + 2;
-        }
-    }
-    memmove(to, from, (size_t)(end - from));
-    return size - (size_t)(from - to);
-}
-
 bool shard_next(struct shard *shard, struct run_report *report) {
     json_error_t error;
     ssize_t size = getline(&shard->line, &shard->line_capacity, shard->lines);
     if (size <= 0 || shard->line[size - 1] != '\n')
         return false;
     json_decref(shard->parsed);
-    size_t kept = drop_zero_figures(shard->line, (size_t)size);
-    shard->parsed = json_loadb(shard->line, kept, JSON_ALLOW_NUL, &error);
+    shard->parsed = json_loadb(shard->line, (size_t)size, JSON_ALLOW_NUL, &error);
     if (shard->parsed == NULL ||
         !result_line_read(shard->parsed, shard->directory, report, &error)) {
         fprintf(stderr, "dunlin-sim: cannot read line %" PRIu64 " of %s/results.jsonl: %s\n",
