@@ -36,9 +36,10 @@ void inspector_destroy(struct inspector *inspector) {
         return;
     for (uint32_t i = 0; i < inspector->setup.history->scenario->cluster.node_count; i++)
         connection_deinit(&inspector->links[i].connection);
-    size_t owners = (size_t)inspector->setup.history->key_count * NODE_REPLICAS_MAX;
-    for (size_t i = 0; i < owners; i++)
-        free(inspector->answers[i]);
+    for (uint32_t key = 0; key < inspector->setup.history->key_count; key++) {
+        for (uint32_t i = 0; i < NODE_REPLICAS_MAX && inspector_was_written(inspector, key); i++)
+            free(inspector->answers[(size_t)key * NODE_REPLICAS_MAX + i]);
+    }
     sparse_array_destroy(inspector->answers);
     sparse_array_destroy(inspector->digests);
     buffer_deinit(&inspector->scratch);
@@ -92,8 +93,10 @@ static void ask_on(struct inspector *inspector, uint32_t node, struct effects *e
             inspector_was_written(inspector, key) ? inspector_owner_count(inspector, key) : 0;
         for (uint32_t i = 0; i < owners; i++) {
             if (inspector_owner_of(inspector, key, i) == node &&
-                !inspector_is_answered(inspector, key, i))
+                !inspector_is_answered(inspector, key, i)) {
                 ask(inspector, node, (struct question){.key = key, .owner = i});
+                link->has_asked = true;
+            }
         }
     }
     send_questions(inspector, node, effects);
@@ -290,8 +293,11 @@ static void tick(struct inspector *inspector, struct instant now, struct effects
         for (uint32_t i = 0; i < scenario->cluster.node_count; i++) {
             struct inspector_link *link = &inspector->links[i];
             /* When to ask again what was not answered: never sooner than at the next tick. */
-            if (link->count == 0 && link->next_key == inspector->setup.history->key_count)
+            if (link->has_asked && link->count == 0 &&
+                link->next_key == inspector->setup.history->key_count) {
                 link->next_key = 0;
+                link->has_asked = false;
+            }
             ask_on(inspector, i, effects);
         }
         return;

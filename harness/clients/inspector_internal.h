@@ -23,6 +23,7 @@ struct inspector_link {
     struct question under_way[UNDER_WAY_MAX];
     uint32_t first, count;
     uint32_t next_key; /* how far the final inspection has come with this node */
+    bool has_asked;    /* in this pass over the keys, so another pass may find something to ask */
     bool has_left_database_0;
 };
 
