@@ -11,18 +11,25 @@ static void pass_time(struct shedding *shedding, struct duration timeout, struct
         return;
     shedding->refuses_most =
         shedding->refused >= FLOOD_REFUSALS_MIN && shedding->refused > shedding->served;
-    shedding->served_before = shedding->served;
+    if (!shedding->refuses_most)
+        shedding->flooded_until = now;
+    if (!shedding->was_empty || shedding->served > shedding->served_before)
+        shedding->served_before = shedding->served;
+    shedding->was_empty = shedding->waiting == 0;
     shedding->served = shedding->refused = 0;
     shedding->period_ends = after_halves(now, timeout, 1);
 }
 
 void shedding_note_waiter(struct shedding *shedding, struct duration timeout, struct instant now) {
     pass_time(shedding, timeout, now);
-    struct instant until = after_halves(now, timeout, 1);
+    shedding->was_empty |= shedding->waiting == 0;
+    bool was_short = shedding->short_until.nanoseconds != 0;
     uint64_t servable = (uint64_t)shedding->served_before * 3 / 2;
-    if (++shedding->waiting > (shedding->short_until.nanoseconds == 0 ? 2 : 1) * servable &&
-        instant_before(shedding->short_until, until))
-        shedding->short_until = until;
+    if (++shedding->waiting <= (was_short ? 1 : 2) * servable)
+        return;
+    if (was_short && instant_reached(now, shedding->short_until))
+        shedding->flooded_until = after_halves(now, timeout, 16);
+    shedding->short_until = after_halves(now, timeout, 1);
 }
 
 void shedding_note_served(struct shedding *shedding, struct duration timeout, struct instant now) {
@@ -53,6 +60,8 @@ struct duration shedding_patience(const struct shedding *shedding, struct durati
     bool is_impatient = is_overloaded && instant_before(now, shedding->impatient_until);
     if (is_impatient && shedding->refuses_most)
         return (struct duration){timeout.nanoseconds / 32};
-    bool is_short = is_impatient || (is_overloaded && instant_before(now, shedding->short_until));
+    bool is_crowded =
+        instant_before(now, shedding->short_until) || instant_before(now, shedding->flooded_until);
+    bool is_short = is_impatient || (is_overloaded && is_crowded);
     return (struct duration){timeout.nanoseconds / 8 * (is_short ? 1 : 6)};
 }

@@ -8,7 +8,9 @@
  *                         as many), or a client has lately given up while it waited
  *     a thirty-second     if a client has given up, and most commands of a flood are refused
  *
- * So clients that await each answer get the long time back, if that serves them all.
+ * So clients that await each answer get the long time back, if that serves them all. A line that
+ * overflows again belongs to a flood, and would leave a backlog at its end. It stays short for
+ * eight timeouts, or until most commands are served.
  *
  * Source: Maurer, "Fail at scale", 2015. */
 #ifndef DUNLIN_NODE_SHEDDING_H
@@ -21,8 +23,9 @@ struct shedding {
     uint32_t waiting;
     uint32_t served, served_before; /* in this half of a timeout, and in the one before */
     uint32_t refused;               /* in this half */
+    bool was_empty;                 /* in this half, so more could have been served */
     bool refuses_most;              /* in the half before */
-    struct instant period_ends, overloaded_until, short_until, impatient_until;
+    struct instant period_ends, overloaded_until, short_until, flooded_until, impatient_until;
 };
 
 void shedding_note_waiter(struct shedding *shedding, struct duration timeout, struct instant now);

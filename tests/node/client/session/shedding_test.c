@@ -58,6 +58,41 @@ static void clients_that_a_long_line_would_serve_get_it_back(void **state) {
     assert_int_equal(patience(&shedding, 7100), LONG);
 }
 
+static void a_line_that_was_empty_says_nothing_of_what_can_be_served(void **state) {
+    (void)state;
+    struct shedding shedding = {0};
+    serve(&shedding, 450, 1000, 3000, true);
+    for (uint64_t now = 3000; now < 8000; now += 1000) {
+        shedding.waiting = 0;
+        for (uint32_t i = 0; i < 5; i++)
+            shedding_note_waiter(&shedding, TIMEOUT, at(now));
+        shedding_note_served(&shedding, TIMEOUT, at(now));
+        shedding_note_refusal(&shedding, TIMEOUT, at(now));
+    }
+    assert_int_equal(patience(&shedding, 7000), LONG);
+}
+
+/* Three times as many commands come as are served. */
+static void flood(struct shedding *shedding, uint32_t waiting, uint64_t from, uint64_t until) {
+    for (uint64_t now = from; now < until; now += 10) {
+        serve(shedding, waiting, now, now + 10, true);
+        shedding_note_refusal(shedding, TIMEOUT, at(now));
+    }
+}
+
+static void a_line_that_overflows_again_stays_short_until_most_are_served(void **state) {
+    (void)state;
+    struct shedding shedding = {0};
+    flood(&shedding, 450, 1000, 3000);
+    flood(&shedding, 75, 3000, 4100);
+    assert_int_equal(patience(&shedding, 4100), LONG);
+    flood(&shedding, 160, 4100, 4110);
+    flood(&shedding, 75, 4110, 12000);
+    assert_int_equal(patience(&shedding, 12000), SHORT);
+    serve(&shedding, 5, 12000, 13100, false);
+    assert_int_equal(patience(&shedding, 13100), LONG);
+}
+
 static void a_client_that_leaves_shortens_the_line_while_refusals_go_on(void **state) {
     (void)state;
     struct shedding shedding = {0};
@@ -87,6 +122,8 @@ int main(void) {
         cmocka_unit_test(no_line_is_shortened_before_somebody_has_waited_in_vain),
         cmocka_unit_test(a_flood_shortens_the_line_and_a_slight_overload_does_not),
         cmocka_unit_test(clients_that_a_long_line_would_serve_get_it_back),
+        cmocka_unit_test(a_line_that_was_empty_says_nothing_of_what_can_be_served),
+        cmocka_unit_test(a_line_that_overflows_again_stays_short_until_most_are_served),
         cmocka_unit_test(a_client_that_leaves_shortens_the_line_while_refusals_go_on),
         cmocka_unit_test(a_flood_of_clients_that_leave_has_the_shortest_line),
     };
