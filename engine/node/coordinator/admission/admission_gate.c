@@ -95,18 +95,14 @@ static struct lane *forward_gate(struct node *node, const struct quorum *plan, u
     return closed;
 }
 
+/* The time of an update includes that of the replicas which its owner asks, so one lane suffices. */
 static struct lane *update_gate(struct node *node, const struct quorum *plan, uint32_t usable,
                                 struct admission_turn turn) {
     uint32_t owner = update_first_owner(node, plan, usable, false);
     if (owner == MEMBER_NONE)
         return NULL;
     struct lane *lane = &admission_lanes(node, plan->keyspace, owner)[LANE_UPDATE];
-    if (is_closed(lane, turn))
-        return lane;
-    if (!is_self(node, owner))
-        return NULL;
-    lane = replicas_gate(node, plan, usable, LANE_WRITE, turn);
-    return lane != NULL ? lane : replicas_gate(node, plan, usable, LANE_READ, turn);
+    return is_closed(lane, turn) ? lane : NULL;
 }
 
 struct lane *admission_gate(struct node *node, struct bytes key, enum admission_need need,
