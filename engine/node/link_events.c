@@ -73,8 +73,7 @@ static void receive(struct node *node, const struct event *event) {
     else if (link->session != NULL && event->waited.nanoseconds == 0)
         session_receive(link->session, event->bytes);
     else if (link->session != NULL)
-        session_receive_late(link->session, event->bytes,
-                             (struct instant){node->now.nanoseconds - event->waited.nanoseconds});
+        clients_receive_late(node, link, event->bytes, event->waited);
     else
         keep_early_bytes(node, link, event->bytes);
 }

@@ -24,6 +24,15 @@ void clients_take(struct node *node, struct node_link *link) {
         session_end_input(link->session);
 }
 
+/* A session that was busy has not wanted the bytes, so their wait says nothing of the host. */
+void clients_receive_late(struct node *node, struct node_link *link, struct bytes bytes,
+                          struct duration waited) {
+    if (session_is_idle_for(link->session, (struct duration){0}))
+        admission_note_put_off(node, waited);
+    session_receive_late(link->session, bytes,
+                         (struct instant){node->now.nanoseconds - waited.nanoseconds});
+}
+
 void clients_end_input(struct node *node, struct node_link *link, struct duration silence) {
     link->input_has_ended = true;
     link->may_be_gone = silence.nanoseconds >= CLIENTS_WAITED.nanoseconds;

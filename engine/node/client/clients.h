@@ -36,6 +36,9 @@ void clients_accept(struct node *node, struct node_link *link);
 void clients_take(struct node *node, struct node_link *link);
 /* No more bytes will come. For `silence` before that, none had passed in either direction. */
 void clients_end_input(struct node *node, struct node_link *link, struct duration silence);
+/* The host has put off reading these bytes of a session. */
+void clients_receive_late(struct node *node, struct node_link *link, struct bytes bytes,
+                          struct duration waited);
 /* The node takes no clients yet, and this one has sent too much, or has waited for too long. */
 void clients_refuse_early(struct node *node, struct node_link *link);
 /* At the beginning of every step, before the node's time moves on. */

@@ -2,14 +2,16 @@
 
 #include "engine/base/check.h"
 
-enum { PARTS = 1024 };
+enum { PARTS = 1024, FEW_AHEAD = 7 * LANE_UNIT, MANY_AHEAD = 9 * LANE_UNIT };
 
 /* A write may wait for one sync and then for its own, so the base counts twice. All lanes with a
- * small base have the same threshold, because the greatest one in a queue would take all of it. */
+ * small base have the same threshold, because the greatest one in a queue would take all of it. A
+ * long way must not pass for a queue, so the threshold may rise halfway from base to timeout. */
 static void set_base(struct lane *lane, uint64_t base) {
     uint64_t eighth = lane->timeout / 8, target = lane->kind >= LANE_FORWARD ? 2 * eighth : eighth;
     target -= lane->is_hurried ? target / 3 : 0;
-    uint64_t most = max_u64(4 * eighth, min_u64(2 * base + eighth / 2, 5 * eighth));
+    uint64_t halfway = (min_u64(base, 7 * eighth) + lane->timeout) / 2;
+    uint64_t most = max_u64(4 * eighth, min_u64(2 * base + eighth / 2, halfway));
     lane->base = base;
     lane->threshold = min_u64(max_u64(target, 2 * base + target / 2), most);
 }
@@ -35,27 +37,36 @@ static void grow(struct lane *lane, uint64_t cost, uint64_t took, struct instant
     lane->limit += cost * parts / PARTS;
 }
 
-/* Late with next to no load: the way has become longer, or the sync slower. It may also be the
- * queue of many other lanes, so the base rises only so far. */
-static void raise_base(struct lane *lane, uint64_t took) {
-    uint64_t most = min_u64(took, lane->timeout / (lane->limit <= LANE_FLOOR + LANE_UNIT ? 4 : 8));
-    if (lane->limit < LANE_FIRST / 2 && took < lane->timeout && lane->base < most &&
-        !lane->is_hurried)
+/* Slow with next to no load: the way has become longer, or the sync slower. It may also be the
+ * queue of other lanes, so the base rises only so far, and falls back when answers are late behind
+ * many requests. An update takes the way several times. */
+static void adapt_base(struct lane *lane, uint64_t ahead, uint64_t took) {
+    bool may_be_long = lane->kind == LANE_UPDATE || lane->limit <= LANE_FLOOR + LANE_UNIT;
+    uint64_t most = min_u64(took, lane->timeout / (may_be_long ? 4 : 8));
+    bool is_light = ahead < FEW_AHEAD && lane->limit < LANE_FIRST / 2;
+    if (ahead >= MANY_AHEAD && took > lane->threshold)
+        set_base(lane, lane->base - (lane->base - lane->least) / 16);
+    else if (is_light && took < lane->timeout && lane->base < most && !lane->is_hurried)
         set_base(lane, lane->base + (most - lane->base) / 8);
 }
 
-__attribute__((noinline)) static void adapt_limit(const struct credit *credit, struct lane *lane,
-                                                  uint64_t cost, uint64_t took,
+/* A deep cut leaves the replica idle afterwards, so a late answer counts half while it is far from
+ * the timeout. */
+__attribute__((noinline)) static void adapt_limit(const struct credit *credit,
+                                                  const struct ticket *ticket, uint64_t took,
                                                   struct instant now) {
+    struct lane *lane = ticket->lane;
     lane->is_hurried = instant_before(now, credit->hurried_until[lane->keyspace]);
     set_base(lane, lane->is_hurried ? lane->least : lane->base);
+    bool is_late = took > lane->threshold;
+    uint64_t cost = is_late && took < lane->timeout / 3 ? ticket->cost / 2 : ticket->cost;
     lane->limit += min_u64(cost, lane->limit) * LANE_UNIT / lane->limit;
     uint64_t needed = took >= lane->timeout ? 2 * took : took; /* it might have taken far longer */
-    if (took <= lane->threshold)
-        grow(lane, cost, took, now);
-    else
+    if (is_late)
         lane_cut(lane, cost * (PARTS - lane->threshold * PARTS / needed) / PARTS);
-    raise_base(lane, took);
+    else
+        grow(lane, cost, took, now);
+    adapt_base(lane, ticket->load - ticket->cost, took);
 }
 
 static inline void learn(const struct credit *credit, const struct ticket *ticket, uint64_t took,
@@ -75,7 +86,7 @@ static inline void learn(const struct credit *credit, const struct ticket *ticke
     if (took > lane->threshold)
         lane->limit = min_u64(lane->limit, max_u64(2 * load, LANE_FIRST));
     if ((is_starting(lane) ? 4 : 2) * load >= lane->limit) /* else the limit has played no part */
-        adapt_limit(credit, lane, ticket->cost, took, now);
+        adapt_limit(credit, ticket, took, now);
 }
 
 void credit_deinit(struct credit *credit) {
@@ -102,6 +113,18 @@ uint64_t credit_held(const struct credit *credit) {
     return held;
 }
 
+/* The first writes of all nodes may meet in one queue, so a short timeout allows only few. A lane
+ * begins with more where each doubling takes long. */
+static uint64_t first_limit(const struct lane_path *path, uint32_t kind, struct duration timeout) {
+    uint64_t first = kind >= LANE_FORWARD ? LANE_FIRST / 2 : LANE_FIRST;
+    if (path->is_far || (kind == LANE_UPDATE && path->asks_far))
+        return 8 * first;
+    if (kind == LANE_READ)
+        return path->is_own ? 4 * first : first;
+    bool is_short = timeout.nanoseconds < duration_of_seconds(1).nanoseconds;
+    return is_short && path->sync.nanoseconds <= timeout.nanoseconds / 32 ? LANE_FIRST / 2 : first;
+}
+
 struct lane *credit_open(struct credit *credit, uint32_t keyspace, uint32_t member,
                          const struct lane_path *path) {
     while (credit->members[keyspace].count <= member)
@@ -109,12 +132,10 @@ struct lane *credit_open(struct credit *credit, uint32_t keyspace, uint32_t memb
     CHECK(credit->members[keyspace].items[member] == NULL);
     struct lane *lanes = memory_allocate(LANE_KINDS * sizeof *lanes);
     for (uint32_t kind = 0; kind < LANE_KINDS; kind++) {
-        uint64_t first = kind >= LANE_FORWARD ? LANE_FIRST / 2 : LANE_FIRST;
-        first *= path->is_far ? 8 : kind == LANE_READ && path->is_own ? 4 : 1;
         uint64_t sync = kind == LANE_READ ? 0 : path->sync.nanoseconds;
         uint64_t further = kind == LANE_UPDATE ? 2 : kind == LANE_FORWARD;
         uint64_t base = path->trip.nanoseconds + further * path->longest_trip.nanoseconds + sync;
-        lanes[kind] = (struct lane){.limit = first,
+        lanes[kind] = (struct lane){.limit = first_limit(path, kind, credit->timeout),
                                     .timeout = credit->timeout.nanoseconds,
                                     .least = max_u64(base, credit->timeout.nanoseconds / 32),
                                     .member = member,
@@ -132,6 +153,19 @@ static void set_held(struct credit *credit, struct lane *lane, uint64_t held) {
         return;
     lane->is_full = !lane->is_full;
     credit->full = lane->is_full ? credit->full + 1 : credit->full - 1;
+}
+
+void credit_withdraw_unused(struct credit *credit, uint32_t member) {
+    for (uint32_t keyspace = 0; keyspace < NODE_KEYSPACES_MAX; keyspace++) {
+        bool is_open = member < credit->members[keyspace].count;
+        struct lane *lane = is_open ? credit->members[keyspace].items[member] : NULL;
+        for (uint32_t kind = 0; lane != NULL && kind < LANE_KINDS; kind++, lane++) {
+            if (lane->held == 0 || lane->is_full)
+                continue;
+            lane_cut(lane, lane->limit - lane->held);
+            set_held(credit, lane, lane->held);
+        }
+    }
 }
 
 /* A question without an answer teaches something only when it is late already, and one that ends in

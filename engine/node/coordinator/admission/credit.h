@@ -48,8 +48,9 @@ struct lane {
 struct lane_path {
     struct duration trip, sync;
     struct duration longest_trip; /* to any member that the replica may ask */
-    bool is_far; /* in another data centre: each doubling takes long, so it begins with more */
-    bool is_own; /* this node: its disk serves 64 reads side by side, so it begins with those */
+    bool is_far;   /* in another data centre: each doubling takes long, so it begins with more */
+    bool asks_far; /* for an update, the replica may ask another data centre */
+    bool is_own;   /* this node: its disk serves 64 reads side by side, so it begins with those */
 };
 
 struct credit {
@@ -84,6 +85,8 @@ void credit_take(struct credit *credit, struct credit_tickets *tickets, struct l
                  uint64_t bytes, uint64_t number, struct instant now);
 void credit_return(struct credit *credit, struct credit_tickets *tickets, struct ticket *ticket,
                    bool is_answered, struct instant now);
+/* Lowers the limits of the member's lanes that are in use to what they hold. */
+void credit_withdraw_unused(struct credit *credit, uint32_t member);
 
 /* Null if there is none, which credit_return() takes too. */
 static inline struct ticket *credit_find(const struct credit_tickets *tickets, uint32_t member,

@@ -159,6 +159,41 @@ static void a_way_that_becomes_longer_is_learnt(void **state) {
     assert_in_range(model->users[0].answers, 2500, 5001);
 }
 
+static void a_way_of_most_of_the_timeout_is_not_taken_for_a_queue(void **state) {
+    struct model *model = *state;
+    model->latency = TIMEOUT * 7 / 10;
+    add_user(model, (struct lane_path){.trip = duration_of_milliseconds(model->latency)});
+    run(model, 20000);
+    assert_in_range(model->users[0].lane->limit, 50 * LANE_UNIT, UINT32_MAX);
+}
+
+static void a_queue_that_was_taken_for_distance_gets_short_again(void **state) {
+    struct model *model = *state;
+    model->service = 10;
+    add_user(model, (struct lane_path){0});
+    run(model, 3000);
+    model->service = 200;
+    run(model, 20000);
+    model->service = 10;
+    run(model, 10000);
+    run(model, 5000);
+    assert_in_range(model->slowest, 0, TIMEOUT / 6);
+}
+
+static void only_lanes_in_use_lose_their_unused_credit(void **state) {
+    struct model *model = *state;
+    add_user(model, (struct lane_path){0});
+    struct user *user = model->users;
+    const struct lane *unused = user->lane - LANE_WRITE + LANE_READ;
+    for (uint32_t i = 0; i < 3; i++)
+        ask(model, user);
+    assert_false(user->lane->is_full);
+    credit_withdraw_unused(&user->credit, user->lane->member);
+    assert_true(user->lane->is_full);
+    assert_int_equal(user->lane->limit, credit_held(&user->credit));
+    assert_int_equal(unused->limit, LANE_FIRST);
+}
+
 static void a_lane_is_not_idle_while_it_is_silent_or_has_had_a_queue(void **state) {
     struct model *model = *state;
     add_user(model, (struct lane_path){0});
@@ -216,6 +251,9 @@ int main(void) {
         TEST(distance_does_not_limit_the_rate),
         TEST(a_slow_sync_does_not_limit_the_rate),
         TEST(a_way_that_becomes_longer_is_learnt),
+        TEST(a_way_of_most_of_the_timeout_is_not_taken_for_a_queue),
+        TEST(a_queue_that_was_taken_for_distance_gets_short_again),
+        TEST(only_lanes_in_use_lose_their_unused_credit),
         TEST(a_lane_is_not_idle_while_it_is_silent_or_has_had_a_queue),
         TEST(credit_counts_bytes_and_a_question_replaces_its_reservation),
         TEST(questions_that_time_out_cut_the_limit_before_any_answer),
