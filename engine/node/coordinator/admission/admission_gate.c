@@ -95,7 +95,7 @@ static struct lane *forward_gate(struct node *node, const struct quorum *plan, u
     return closed;
 }
 
-/* The time of an update includes that of the replicas which its owner asks, so one lane suffices. */
+/* The time of an update includes the replicas that its owner asks, so one lane suffices. */
 static struct lane *update_gate(struct node *node, const struct quorum *plan, uint32_t usable,
                                 struct admission_turn turn) {
     uint32_t owner = update_first_owner(node, plan, usable, false);
