@@ -44,9 +44,9 @@ static bool others_suffice(struct node *node, const struct quorum *plan, struct 
 /* --- before a command begins ------------------------------------------------------------------ */
 
 static bool is_closed(const struct lane *lane, struct admission_turn turn) {
-    if (turn.overdraws && lane != turn.lane)
-        return lane->held >= 2 * lane->limit;
-    return lane->is_full || (turn.lane == NULL && lane->first != NULL);
+    if (turn.lane == NULL)
+        return lane->is_full || lane->first != NULL;
+    return turn.overdraws && lane != turn.lane ? lane->held >= 2 * lane->limit : lane->is_full;
 }
 
 /* All replicas must have credit, unless the others make a quorum, and are idle or all that is left

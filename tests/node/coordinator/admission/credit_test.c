@@ -172,9 +172,13 @@ static void a_queue_that_was_taken_for_distance_gets_short_again(void **state) {
     model->service = 10;
     add_user(model, (struct lane_path){0});
     run(model, 3000);
-    model->service = 200;
+    model->service = 100;
     run(model, 20000);
-    model->service = 10;
+    assert_in_range(model->users[0].lane->threshold, (uint64_t)TIMEOUT / 4 * MILLISECOND,
+                    UINT32_MAX);
+    /* It gets quicker so gradually that its queue is never empty. */
+    for (; model->service > 10; model->service -= 5)
+        run(model, 3000);
     run(model, 10000);
     run(model, 5000);
     assert_in_range(model->slowest, 0, TIMEOUT / 6);
