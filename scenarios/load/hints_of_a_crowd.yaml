@@ -16,6 +16,8 @@ cluster:
   read_repair: false
   store: {sync: always}
   limits: {requests: 16}
+# After a torn record n3 would compare with the others, and so hide a missing hint.
+disk: {unsynced: lost}
 clients:
   - {count: 4, nodes: "n1 n2", rate: 200, start: 1s, stop: 6s, keys: 2000, distribution: sequential, mix: {put: 1, set: 1}, context: none}
 faults:
