@@ -31,10 +31,6 @@ static struct keyspace_config copy(struct node *node, const struct keyspace_conf
     return copied;
 }
 
-static uint8_t fewest(uint8_t known, uint8_t other) {
-    return known == 0 ? other : least(known, other);
-}
-
 static struct key_class class_of(uint16_t was, uint16_t will) {
     return (struct key_class){(uint8_t)bits_count(was), (uint8_t)bits_count(will), was, will};
 }
@@ -46,8 +42,8 @@ static void add_to_class(struct node *node, const struct keyspace *keyspace) {
     struct key_class *any = &node->classes[KEYS_ANY], *all = &node->classes[KEYS_ALL];
     node->classes[keyspace->key_class] = counts;
     *any = class_of(any->was | was, any->will | will);
-    all->before = fewest(all->before, counts.before);
-    all->after = fewest(all->after, counts.after);
+    all->before = least(all->before, counts.before);
+    all->after = least(all->after, counts.after);
 }
 
 static void publish(struct node *node, uint32_t count) {
@@ -74,6 +70,7 @@ void keyspaces_follow_ring(struct node *node) {
 void keyspaces_take(struct node *node, const struct keyspace_terms *terms, uint32_t count,
                     bool is_joint) {
     memset(node->classes, 0, sizeof node->classes);
+    node->classes[KEYS_ALL] = (struct key_class){.before = UINT8_MAX, .after = UINT8_MAX};
     for (uint32_t i = 0; i < count; i++) {
         struct keyspace keyspace = {.before = copy(node, &terms[i].before),
                                     .after = copy(node, &terms[i].after),
