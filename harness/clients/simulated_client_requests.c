@@ -1,5 +1,6 @@
 /* A request begins: the history is told what it asks for, and its commands are sent. */
 #include "harness/clients/simulated_client_internal.h"
+#include "harness/judge/truth/truth_notes.h"
 
 enum { NANOSECONDS_PER_MILLISECOND = 1000000 };
 
@@ -38,6 +39,7 @@ void client_send_command(struct client *client, struct effects *effects) {
     client_send_part(client, effects);
 }
 
+/* Leaves the key's full name in the scratch buffer. */
 static struct keyspace_config keyspace_of(struct client *client, uint32_t key) {
     buffer_clear(&client->scratch);
     history_full_key(client->history, key, &client->scratch);
@@ -132,6 +134,7 @@ uint32_t client_begin_write(struct client *client, enum client_action action, ui
     struct keyspace_config keyspace = keyspace_of(client, key);
     const struct client_group *group = client->group;
     bool causal = client_writes_causally(action);
+    keyspace.w = truth_write_quorum(client->history, buffer_bytes(&client->scratch), &keyspace);
     uint8_t w = group->w != 0 && causal ? group->w : keyspace.w;
     uint8_t dw = group->dw != 0 && causal ? group->dw : keyspace.dw_is_w ? w : keyspace.dw;
     struct write_request request = {.client = client->connection,

@@ -196,6 +196,10 @@ struct node_set truth_given_up(const struct history *history);
 const char *truth_rack_of(const struct history *history, uint32_t node);
 /* The key's replicas by the newest map. */
 struct replicas truth_replicas(const struct history *history, uint32_t key);
+/* The keyspace's w, or less if the newest map has left it fewer replicas, as when a data centre is
+ * given up. */
+uint8_t truth_write_quorum(const struct history *history, struct bytes key,
+                           const struct keyspace_config *keyspace);
 /* Sets phase, owners and keyspaces as the map names them. `keyspaces` is storage for the result. */
 void truth_standing_by(const struct history *history, const struct cluster_map *map,
                        struct bytes key, struct key_standing *standing,
