@@ -1,5 +1,5 @@
-# A region is given up, and leaves a keyspace with one replica, which then loses its disk. The checker
-# still counted on as many copies as the keyspace had asked for before.
+# A region is given up, and leaves a keyspace with one replica, which then loses its disk. The
+# checker still counted on as many copies as the keyspace had asked for before.
 # proof: harness/judge/truth/truth_maps.c
 # - return is_lower ? standing.after->w : keyspace->w;
 # + return is_lower ? keyspace->w : keyspace->w;

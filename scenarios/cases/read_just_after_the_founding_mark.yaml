@@ -1,5 +1,5 @@
-# All disks are lost, and the operator marks a node. A read comes before the distant members can have
-# answered that, and the checker demanded that it succeed.
+# All disks are lost, and the operator marks a node. A read comes before the distant members can
+# have answered that, and the checker demanded that it succeed.
 # proof: harness/judge/oracles/empty_node.c
 # - since = larger_of(since, uptime->nodes[node].marked_since);
 # + since += 0;

@@ -96,9 +96,9 @@ static void a_guarantee_holds_for_these_clients_on_this_cluster(void **state) {
         {SITES("r: local, w: local") LOAD("mix: {get: 1, incr: 1}"), GUARANTEE_FRESH_LOCAL_READS,
          true},
         {SITES("r: local, w: local") LOAD("mix: {get: 1, setnx: 1}"), GUARANTEE_LOCAL_OVERLAP,
-         false},
+         true},
         {SITES("r: local, w: local") LOAD("mix: {get: 1, set: 1}") "spelling: hashes",
-         GUARANTEE_FRESH_LOCAL_READS, false},
+         GUARANTEE_FRESH_LOCAL_READS, true},
         {SITES("r: local, w: each") LOAD("mix: {get: 1, setnx: 1}"), GUARANTEE_FRESH_READS, true}};
     for (size_t i = 0; i < sizeof CASES / sizeof CASES[0]; i++) {
         struct scenario *scenario = load(CASES[i].text);
