@@ -96,9 +96,10 @@ struct scheduler {
     enum task_group running; /* GROUP_COUNT: none */
 
     struct bulk_rate bulk;
-    struct instant piece_due; /* within a second, however low the rate */
+    struct instant piece_due; /* A piece delays it by a second at most, however low the rate. */
     uint64_t rate;            /* of repairs with a limit, in bytes a second; 0: the least */
     bool has_sent;            /* a piece, in this slice */
+    bool is_overdrawn;        /* `piece_due` makes up for more than a usual piece */
     uint64_t writes_delayed;
 };
 
@@ -165,6 +166,13 @@ void scheduler_note_bulk(struct scheduler *scheduler, enum bulk_work work, uint6
 MUST_USE bool scheduler_delays_piece(struct scheduler *scheduler, struct task *task,
                                      enum task_group group);
 void scheduler_note_piece(struct scheduler *scheduler, uint64_t bytes);
+/* An answer has had so many bytes. A set rate counts those beyond the piece of its question. */
+void scheduler_note_excess(struct scheduler *scheduler, uint64_t bytes);
+/* Whether large values have gone beyond a set rate, which has yet to make up for them. */
+bool scheduler_is_overdrawn(const struct scheduler *scheduler);
+/* Whether a peer that owes `asked` pages of about this size may be asked for one more. */
+bool scheduler_may_ask_ahead(const struct scheduler *scheduler, uint32_t asked,
+                             uint64_t page_bytes);
 /* How large the next piece may be, where so much is welcome. */
 uint64_t scheduler_piece(const struct scheduler *scheduler, uint64_t welcome);
 

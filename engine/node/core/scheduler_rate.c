@@ -7,7 +7,10 @@
  *
  * By default, repairs have the rate of all bulk work (bulk_rate.h). With a `limits.repair_rate`,
  * they keep to that on an idle node too. Beside requests they slow down to a quarter of it while
- * the machine is busy: a piece that comes late would have made a request late, too. */
+ * the machine is busy: a piece that comes late would have made a request late, too.
+ *
+ * A value cannot be split, so a large one overdraws the rate. All repairs of the node then pause
+ * until the rate has made up for it. */
 #include "engine/base/min_max.h"
 #include "engine/node/core/repair_rate.h"
 #include "engine/node/core/scheduler.h"
@@ -17,10 +20,18 @@ enum {
     CREDIT_MILLISECONDS = 20, /* of a piece's delay, which the next pause makes up for */
     PIECES_PER_SECOND = 1000, /* at most: larger pieces cost less for each byte */
     QUEUED_PIECES = 3,        /* beyond those that the way to the peer holds */
+    DEBT_SECONDS_MAX = 20,    /* well below the minute after which a silent session ends */
+    WINDOWS_PER_SECOND = 4,   /* a peer is asked ahead for large values of so short a time */
+    /* A batch of small values ends with the one that goes beyond a piece. */
+    USUAL_BYTES_MAX = 2 * SCHEDULER_PIECE_BYTES,
 };
 
 static bool is_automatic(const struct scheduler *scheduler) {
     return scheduler->config.repair_rate == SETTING_AUTO;
+}
+
+static bool has_set_rate(const struct scheduler *scheduler) {
+    return !is_automatic(scheduler) && scheduler->config.repair_rate > 0;
 }
 
 /* A rate that the operator has set may spare a shared link, so it holds without requests too. */
@@ -77,6 +88,41 @@ bool scheduler_delays_piece(struct scheduler *scheduler, struct task *task, enum
     return delays;
 }
 
+static uint64_t pause_for(const struct scheduler *scheduler, uint64_t bytes) {
+    return min_u64(duration_of_bytes(bytes, rate_now(scheduler)).nanoseconds,
+                   duration_of_seconds(1).nanoseconds);
+}
+
+bool scheduler_is_overdrawn(const struct scheduler *scheduler) {
+    return has_set_rate(scheduler) && scheduler->is_overdrawn &&
+           instant_before(scheduler->now, scheduler->piece_due);
+}
+
+static void overdraw(struct scheduler *scheduler, uint64_t pause) {
+    struct instant from = instant_before(scheduler->now, scheduler->piece_due)
+                              ? scheduler->piece_due
+                              : scheduler->now;
+    scheduler->piece_due =
+        instant_earlier(instant_after(from, (struct duration){pause}),
+                        instant_after(scheduler->now, duration_of_seconds(DEBT_SECONDS_MAX)));
+    scheduler->is_overdrawn = true;
+}
+
+void scheduler_note_excess(struct scheduler *scheduler, uint64_t bytes) {
+    if (!has_set_rate(scheduler))
+        return;
+    uint64_t pause = pause_for(scheduler, bytes);
+    uint64_t paid = pause_for(scheduler, SCHEDULER_PIECE_BYTES);
+    if (pause > paid)
+        overdraw(scheduler, pause - paid);
+}
+
+bool scheduler_may_ask_ahead(const struct scheduler *scheduler, uint32_t asked,
+                             uint64_t page_bytes) {
+    return !has_set_rate(scheduler) || page_bytes <= SCHEDULER_PIECE_BYTES ||
+           asked * page_bytes <= rate_now(scheduler) / WINDOWS_PER_SECOND;
+}
+
 /* The pause counts from when the piece was due. Else the time to read it from the disk would come
  * on top, and the rate would fall below its least. */
 void scheduler_note_piece(struct scheduler *scheduler, uint64_t bytes) {
@@ -88,8 +134,12 @@ void scheduler_note_piece(struct scheduler *scheduler, uint64_t bytes) {
         scheduler->piece_due = scheduler->bulk.due[BULK_REPAIR];
         return;
     }
-    uint64_t pause = min_u64(duration_of_bytes(bytes, rate_now(scheduler)).nanoseconds,
-                             duration_of_seconds(1).nanoseconds);
+    uint64_t pause = pause_for(scheduler, bytes);
+    if (scheduler_is_overdrawn(scheduler)) {
+        overdraw(scheduler, pause);
+        return;
+    }
+    scheduler->is_overdrawn = bytes > USUAL_BYTES_MAX;
     struct instant was_due = instant_earlier(scheduler->piece_due, scheduler->now);
     uint64_t credit = min_u64(duration_between(was_due, scheduler->now).nanoseconds,
                               duration_of_milliseconds(CREDIT_MILLISECONDS).nanoseconds);

@@ -171,6 +171,7 @@ struct exchange {
     struct instant asked_at[EXCHANGE_PAGES]; /* a ring, for pages that have not come yet */
     uint32_t asked_first, asked;
     uint64_t page_bytes; /* of each of these */
+    uint64_t last_bytes; /* of the last page that has come */
     uint32_t place;      /* of the last entry's leaf in the set */
     uint32_t merging;    /* writes of fetched entries that the log does not hold yet */
     struct pace pace;
@@ -239,6 +240,8 @@ void exchange_count_wait(const struct node *node, struct exchange *exchange);
 void exchange_schedule_next(struct node *node, uint32_t member, bool failed);
 void exchange_take_turns(struct node *node, uint32_t member);
 void exchange_touch(struct node *node, uint32_t member);
+/* True: the exchange goes on when the rate allows the next piece. */
+MUST_USE bool exchange_awaits_rate(struct node *node, uint32_t member);
 /* anti_entropy_scope.c */
 void exchange_choose_trees(struct node *node, uint32_t member);
 void exchange_credit_trees(struct node *node, uint32_t member);

@@ -149,7 +149,7 @@ static enum push push_one(struct node *node, uint32_t member) {
                 (exchange_terms_probes_peer(&exchange->terms) ? 1 : EXCHANGE_WINDOW) ||
             !pace_has_room(&exchange->pace, exchange->bytes_in_flight))
             return PUSH_WAITS;
-        if (scheduler_delays_piece(&node->scheduler, &exchange->task, exchange_group(exchange)))
+        if (exchange_awaits_rate(node, member))
             return PUSH_WAITS;
         if (!send_batch(node, member))
             return PUSH_FAILED;
@@ -177,6 +177,8 @@ static enum push push_one(struct node *node, uint32_t member) {
 static void end_pushing(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
     exchange->walk_has_ended = true;
+    if (scheduler_is_overdrawn(&node->scheduler) && exchange_awaits_rate(node, member))
+        return;
     if (exchange->next_batch->count > 0 && exchange->in_flight < EXCHANGE_WINDOW &&
         !send_batch(node, member))
         exchange_fail(node, member);
@@ -286,6 +288,7 @@ void exchange_on_sync_reply(struct node *node, uint32_t member,
         exchange_fail(node, member);
         return;
     }
+    scheduler_note_excess(&node->scheduler, message->payload.size);
     exchange->is_cut |= (message->flags & PEER_FLAG_MORE) != 0;
     pace_answered(&exchange->pace, batch->size, batch->sent_at, node->now);
     batch->in_use = false;

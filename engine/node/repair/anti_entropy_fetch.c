@@ -46,7 +46,8 @@ static void ask_for_more(struct node *node, uint32_t member) {
         uint64_t under_way = exchange->asked * exchange->page_bytes + waiting;
         if (under_way > 0 && under_way + exchange->page_bytes > fetch_window(node, exchange))
             return;
-        if (scheduler_delays_piece(&node->scheduler, &exchange->task, exchange_group(exchange)))
+        if (!scheduler_may_ask_ahead(&node->scheduler, exchange->asked, exchange->last_bytes) ||
+            exchange_awaits_rate(node, member))
             return;
         ask_for_page(node, member, PEER_FLAG_MORE, NULL, 0);
     }
@@ -234,6 +235,8 @@ void exchange_on_entries(struct node *node, uint32_t member, const struct peer_m
     exchange->asked_first = (exchange->asked_first + 1) % EXCHANGE_PAGES;
     exchange->asked--;
     exchange->has_more = more;
+    exchange->last_bytes = message->payload.size;
+    scheduler_note_excess(&node->scheduler, message->payload.size);
     buffer_append(&exchange->arrived, message->payload);
     exchange_touch(node, member);
     exchange_fetch(node, member);

@@ -22,6 +22,7 @@ static void answer(struct node *node, struct tree_merge *merge) {
                                  .payload = buffer_bytes(&payload)};
     merge->in_use = false;
     buffer_deinit(&merge->returned);
+    scheduler_note_excess(&node->scheduler, payload.size);
     peer_reply(node, merge->link, &reply);
     buffer_deinit(&payload);
 }

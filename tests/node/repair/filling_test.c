@@ -78,6 +78,47 @@ static void a_rate_that_is_set_holds_without_clients(void **state) {
     small_cluster_destroy(cluster);
 }
 
+enum { RATE = 1 << 20 };
+
+static void limited_repairs(struct node_config *config) {
+    config->partition_count = 64;
+    config->repair_rate = RATE;
+}
+
+static void refill_at_the_rate(uint32_t nodes, uint32_t value_bytes) {
+    struct small_cluster_options options = {
+        .nodes = nodes, .n = 3, .r = 2, .w = 2, .configure = limited_repairs};
+    struct small_cluster *cluster = small_cluster_create(&options);
+    small_cluster_start_all(cluster);
+    char *value = calloc(value_bytes + 1, 1);
+    memset(value, 'v', value_bytes);
+    for (uint32_t i = 0; i < nodes * 8 * RATE / value_bytes; i++) {
+        char key[16];
+        snprintf(key, sizeof key, "k%u", i);
+        assert_string_equal(small_cluster_ask(cluster, 0, "SET", key, value, NULL), "+OK");
+    }
+    free(value);
+    small_cluster_run(cluster, duration_of_seconds(2));
+    uint64_t keys = told(cluster, "keys_held:"), seconds = 0;
+    small_cluster_crash(cluster, 2, LOSE_DISK);
+    small_cluster_start(cluster, 2);
+    for (uint64_t held = 0; held < keys;) {
+        small_cluster_run(cluster, duration_of_seconds(1));
+        held = told(cluster, "keys_held:");
+        assert_in_range(++seconds, 1, keys * value_bytes / RATE * 3 / 2);
+        /* Each sender may be one value ahead. */
+        assert_in_range(held, 0, seconds * RATE / value_bytes + nodes);
+    }
+    small_cluster_destroy(cluster);
+}
+
+static void a_rate_that_is_set_holds_for_large_values_from_many_senders(void **state) {
+    (void)state;
+    refill_at_the_rate(3, 250000);
+    refill_at_the_rate(6, 250000);
+    refill_at_the_rate(6, 900000);
+}
+
 static bool gives_way(struct small_cluster *cluster, uint32_t index) {
     const struct node *node = small_cluster_node(cluster, index);
     return !scheduler_is_idle(&node->scheduler);
@@ -98,6 +139,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(progress_follows_the_keys_and_foretells_the_end),
         cmocka_unit_test(a_rate_that_is_set_holds_without_clients),
+        cmocka_unit_test(a_rate_that_is_set_holds_for_large_values_from_many_senders),
         cmocka_unit_test(the_schedulers_of_all_replicas_give_way_until_requests_cease),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
