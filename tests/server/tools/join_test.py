@@ -146,6 +146,7 @@ class Joining(MachinesTest):
                 client.ask("SET", key, os.urandom(5000).hex())
         self.service("n3").kill()
         self.shell("dunlin init n4=10.0.0.3 --join n1.yaml")
+        self.edit(self.shop / "n4.yaml", ":8001", ":8000")  # `init` avoids a member's port
         self.install("n4")
         self.shell("dunlin cluster replace n3 n4 --now $A")
         wait_until(lambda: "n4 is linked" in self.service("n2").log(), "n2 reaches n4")
@@ -153,6 +154,7 @@ class Joining(MachinesTest):
         logs = self.service("n1").log() + self.service("n2").log()
         # A dial for n3 may have been under way when each of the two first reached n4.
         self.assertLessEqual(logs.count("n4 is no longer linked"), 2)
+        self.assertNotIn("refuses", self.service("n4").log())
 
     def test_a_member_with_a_damaged_joined_map_starts_alone_and_writes_it_anew(self):
         self.found(tls=False, settings=FEW_PARTITIONS, count=1)
