@@ -73,9 +73,7 @@ static const char *add_member(struct key_call *call, struct adding *adding, stru
     adding->added += !exists;
     char text[SCORE_TEXT_SIZE];
     adding->last_text = key_call_keep(call, host_score_print(score, text));
-    struct sorted_bound place = {.has_score = true, .has_name = true, .score = score, .name = name};
-    collection_insert(members, sorted_set_rank_of(runner, &place),
-                      (struct collection_field){name, adding->last_text});
+    sorted_set_insert(runner, (struct collection_field){name, adding->last_text}, score);
     runner->steps += STEPS_OF_TEXT + members->count / CALL_FIELDS_MOVED_PER_STEP;
     return NULL;
 }

@@ -4,10 +4,13 @@
 
 void field_list_deinit(struct field_list *fields) {
     LIST_DEINIT(&fields->collection);
+    id_map_deinit(&fields->names);
 }
 
 void field_list_open(struct field_list *fields, enum value_type type, struct bytes stored) {
     struct collection *collection = &fields->collection;
+    id_map_deinit(&fields->names);
+    fields->searches = 0;
     fields->index = collection_index_of(stored);
     fields->blocks_left = collection_blocks(fields->index.count);
     if (fields->blocks_left == 0) {

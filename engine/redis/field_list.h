@@ -14,6 +14,7 @@
 #ifndef DUNLIN_REDIS_FIELD_LIST_H
 #define DUNLIN_REDIS_FIELD_LIST_H
 
+#include "engine/base/id_map.h"
 #include "engine/data/object/collection.h"
 
 /* Begins as the zero value. */
@@ -23,6 +24,9 @@ struct field_list {
     uint32_t blocks_left; /* that are not decoded */
     bool is_decoded[COLLECTION_FIELDS_MAX / COLLECTION_BLOCK_FIELDS];
     uint64_t visits; /* of fields, for the meter of steps, which resets it */
+    /* Of a sorted set, which is not in the order of its names: see sorted_set.c. */
+    struct id_map names;
+    uint32_t searches;
 };
 
 void field_list_deinit(struct field_list *fields);

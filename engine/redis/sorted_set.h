@@ -26,9 +26,12 @@ struct sorted_bound {
 /* Reads a word of a command. */
 enum score_form sorted_set_parse(struct key_runner *runner, struct bytes word, struct score *score);
 struct score sorted_set_score_at(struct key_runner *runner, uint32_t rank);
-/* This function walks all members, so a loop around it must watch the meter. */
+/* This function may walk all members, so a loop around it must watch the meter. */
 MUST_USE bool sorted_set_find(struct key_runner *runner, struct bytes name, uint32_t *rank);
 /* How many members lie before the bound. */
 uint32_t sorted_set_rank_of(struct key_runner *runner, const struct sorted_bound *bound);
+/* Adds a member that the set lacks. Its value is the text of the score. */
+void sorted_set_insert(struct key_runner *runner, struct collection_field member,
+                       struct score score);
 
 #endif

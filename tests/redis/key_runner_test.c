@@ -237,8 +237,8 @@ static void a_sorted_set_has_the_limit_of_a_hash_and_pays_for_its_lookups(void *
         ":4096\r\n");
     assert_has(ASK("ZADD", "k", "9", "2", "9", "new"), "at most 4096 fields");
     assert_string_equal(ASK("ZINCRBY", "k", "1", "2"), "$1\r\n2\r\n");
-    const char *script = "local t = {'XX', 'CH'} for j = 3, 7000 do t[j] = '12345' end "
-                         "for i = 1, 20 do redis.call(ARGV[1], KEYS[1], unpack(t)) end";
+    const char *script = "local t = {'XX', 'CH'} for j = 3, 7000 do t[j] = '8192' end "
+                         "for i = 1, 40 do redis.call(ARGV[1], KEYS[1], unpack(t)) end";
     static const char *const NAMES[] = {"ZMSCORE", "ZREM", "ZADD"};
     for (size_t i = 0; i < sizeof NAMES / sizeof NAMES[0]; i++) {
         runner.pace = (struct script_pace){0};
@@ -423,6 +423,23 @@ static void a_read_decodes_one_block_and_a_transaction_encodes_once(void **state
     assert_in_range(runner.steps, 1, 100);
 }
 
+/* A walk over the names would add about 900 steps to each command. */
+static void a_transaction_finds_the_members_of_a_sorted_set_without_a_walk(void **state) {
+    (void)state;
+    for (uint32_t pass = 0; pass < 2; pass++) {
+        begin_update();
+        for (uint32_t i = 0; i < COLLECTION_FIELDS_MAX; i++) {
+            char name[24];
+            (void)snprintf(name, sizeof name, "member:%05u", i);
+            add_numbered(pass == 0 ? "ZADD" : "ZINCRBY", 1, name);
+        }
+        assert_int_equal(run_update(UINT64_MAX), 0);
+        assert_int_equal(key_runner_refusal(buffer_bytes(&answers)).size, 0);
+        assert_in_range(runner.steps / COLLECTION_FIELDS_MAX, 1, pass == 0 ? 1500 : 2400);
+    }
+    assert_string_equal(ASK("ZCOUNT", "k", "2", "2"), ":4096\r\n");
+}
+
 static void an_index_waits_for_the_version_and_never_exceeds_the_limit(void **state) {
     (void)state;
     is_old_cluster = true;
@@ -565,6 +582,8 @@ int main(void) {
         cmocka_unit_test_teardown(the_compiler_gets_no_endless_chain_of_jumps, tear_down),
         cmocka_unit_test_teardown(the_collector_never_runs, tear_down),
         cmocka_unit_test_teardown(a_read_decodes_one_block_and_a_transaction_encodes_once,
+                                  tear_down),
+        cmocka_unit_test_teardown(a_transaction_finds_the_members_of_a_sorted_set_without_a_walk,
                                   tear_down),
         cmocka_unit_test_teardown(an_index_waits_for_the_version_and_never_exceeds_the_limit,
                                   tear_down),
