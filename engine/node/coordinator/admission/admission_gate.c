@@ -7,6 +7,11 @@
 /* A shorter queue is worth no hints. */
 enum { SPARED_FROM = 16 * LANE_UNIT };
 
+/* With so much unanswered, a replica is spared even if the others are busy. */
+static uint64_t jammed_from(const struct lane *lane) {
+    return 3 * max_u64(lane->limit, SPARED_FROM);
+}
+
 static struct lane *lane_at(struct node *node, const struct quorum *plan, uint32_t place,
                             enum lane_kind kind) {
     return &admission_lanes(node, plan->keyspace, plan->list[place])[kind];
@@ -49,6 +54,13 @@ static bool is_closed(const struct lane *lane, struct admission_turn turn) {
     return turn.overdraws && lane != turn.lane ? lane->held >= 2 * lane->limit : lane->is_full;
 }
 
+/* A busy replica answers in batches, and is often silent for its threshold. Commands that pass a
+ * jammed one leave hints, so that takes a longer silence. */
+static bool seems_stopped(const struct lane *lane, struct instant now) {
+    uint64_t least = lane->held >= jammed_from(lane) ? lane->timeout / 2 : 0;
+    return lane_is_silent(lane, max_u64(lane->threshold, least), now);
+}
+
 /* All replicas must have credit, unless the others make a quorum, and are idle or all that is left
  * to answer. This node's own lane always counts for writes, since it alone has their sum. */
 static struct lane *replicas_gate(struct node *node, const struct quorum *plan, uint32_t usable,
@@ -63,7 +75,7 @@ static struct lane *replicas_gate(struct node *node, const struct quorum *plan, 
         if (kind == LANE_WRITE && is_self(node, lane->member))
             return lane;
         closed |= 1U << i;
-        stopped |= (uint32_t)lane_is_silent(lane, lane->threshold, node->now) << i;
+        stopped |= (uint32_t)seems_stopped(lane, node->now) << i;
         if (awaited == NULL || instant_before(awaited->moved_at, lane->moved_at))
             awaited = lane; /* of several, one may be dead and the others only busy */
     }
@@ -138,7 +150,8 @@ uint32_t admission_spare(struct node *node, const struct request *request, uint3
         const struct lane *lane = lane_at(node, plan, i, kind);
         uint64_t most = max_u64(lane->limit, SPARED_FROM);
         bool is_behind = lane->asked >= most && !lane_is_idle(lane, node->now);
-        if ((is_behind && lane->asked >= 3 * most) || slow_members_is_backed_up(node, lane->member))
+        if ((is_behind && lane->asked >= jammed_from(lane)) ||
+            slow_members_is_backed_up(node, lane->member))
             jammed |= 1U << i;
         else if (is_behind || is_wanted(node, lane->member))
             spared |= 1U << i;

@@ -39,7 +39,8 @@ static void grow(struct lane *lane, uint64_t cost, uint64_t took, struct instant
 
 /* Slow with next to no load: the way has become longer, or the sync slower. It may also be the
  * queue of other lanes, so the base rises only so far, and falls back when answers are late behind
- * many requests. An update takes the way several times. */
+ * many requests. Those beyond the limit do not count: they pass while the replica is silent, so a
+ * lane that others crowd out would never look light. An update takes the way several times. */
 static void adapt_base(struct lane *lane, uint64_t ahead, uint64_t took) {
     bool may_be_long = lane->kind == LANE_UPDATE || lane->limit <= LANE_FLOOR + LANE_UNIT;
     uint64_t most = min_u64(took, lane->timeout / (may_be_long ? 4 : 8));
@@ -66,7 +67,7 @@ __attribute__((noinline)) static void adapt_limit(const struct credit *credit,
         lane_cut(lane, cost * (PARTS - lane->threshold * PARTS / needed) / PARTS);
     else
         grow(lane, cost, took, now);
-    adapt_base(lane, ticket->load - ticket->cost, took);
+    adapt_base(lane, min_u64(ticket->load - ticket->cost, lane->limit), took);
 }
 
 static inline void learn(const struct credit *credit, const struct ticket *ticket, uint64_t took,

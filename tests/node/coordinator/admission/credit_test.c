@@ -184,6 +184,21 @@ static void a_queue_that_was_taken_for_distance_gets_short_again(void **state) {
     assert_in_range(model->slowest, 0, TIMEOUT / 6);
 }
 
+static void a_crowded_out_lane_that_overdraws_raises_its_threshold(void **state) {
+    struct model *model = *state;
+    model->latency = TIMEOUT / 4; /* the queue of other lanes */
+    add_user(model, (struct lane_path){0});
+    struct user *user = model->users;
+    uint64_t first = user->lane->threshold, greatest = 0;
+    for (; model->now < 20000; model->now++) {
+        if (model->now % 20 == 0) /* whatever the limit, as beside a silent replica */
+            ask(model, user);
+        answer_those_due(model);
+        greatest = model->now < 10000 ? 0 : max_u64(greatest, user->lane->threshold);
+    }
+    assert_in_range(greatest, first + first / 4, UINT32_MAX);
+}
+
 static void only_lanes_in_use_lose_their_unused_credit(void **state) {
     struct model *model = *state;
     add_user(model, (struct lane_path){0});
@@ -257,6 +272,7 @@ int main(void) {
         TEST(a_way_that_becomes_longer_is_learnt),
         TEST(a_way_of_most_of_the_timeout_is_not_taken_for_a_queue),
         TEST(a_queue_that_was_taken_for_distance_gets_short_again),
+        TEST(a_crowded_out_lane_that_overdraws_raises_its_threshold),
         TEST(only_lanes_in_use_lose_their_unused_credit),
         TEST(a_lane_is_not_idle_while_it_is_silent_or_has_had_a_queue),
         TEST(credit_counts_bytes_and_a_question_replaces_its_reservation),
