@@ -30,12 +30,22 @@ uint32_t delete_other_owner(struct node *node, const struct request *request) {
     return 0;
 }
 
-/* Only a few times, because on a busy key another SET may pass each new timestamp. */
+/* Called before `handed_at` is renewed, so the last return tells how long a round trip takes. One
+ * more takes one, the write takes two, and one is to spare. */
+static bool has_time_for_return(const struct node *node, const struct request *request) {
+    enum { TRIPS_NEEDED = 4 };
+    uint64_t trip = duration_between(request->put.handed_at, node->now).nanoseconds;
+    struct instant done = instant_after(node->now, (struct duration){TRIPS_NEEDED * trip});
+    return request->put.tries == 0 || instant_before(done, request->expires);
+}
+
+/* Only a few times, and while time is left, because on a busy key another SET may pass each new
+ * timestamp. */
 bool delete_may_be_sent_back(const struct node *node, const struct request *request) {
     enum { RETURNS_MAX = 8 };
     return request->put.is_client_delete && request->put.stage != STAGE_UNORDERED &&
            !put_is_exposed(&request->put) && request->put.tries < RETURNS_MAX &&
-           write_order_may_restamp(node, request);
+           has_time_for_return(node, request) && write_order_may_restamp(node, request);
 }
 
 /* The owner is then only waiting for a disk, and it alone knows the count. */
