@@ -135,6 +135,7 @@ static void start_write(struct log_writer *log, struct effects *effects) {
 
 static void start_sync(struct log_writer *log, struct instant now, struct effects *effects) {
     log->sync_began = now;
+    log->sync_waited = log->write_took;
     log->sync_bytes = log->bytes_written - log->bytes_before_sync;
     log->bytes_before_sync = log->bytes_written;
     log->sync_target = log->written;
@@ -187,23 +188,27 @@ void log_writer_pump(struct log_writer *log, struct instant now, uint64_t *next_
         return;
     if (needs_new_segment(log) && !open_next(log, next_file, effects))
         return;
+    log->write_began = now;
     start_write(log, effects);
 }
 
 static void on_written(struct log_writer *log, struct instant now) {
     log->written = log->sent;
+    log->write_took = duration_between(log->write_began, now);
     if (log->policy == STORE_SYNC_INTERVAL && log->sync_due.nanoseconds == UINT64_MAX)
         log->sync_due = instant_after(now, log->interval);
 }
 
 /* If twice the bytes take no longer, the time is not that of the bandwidth. Two syncs can show that
- * by chance. */
+ * by chance. The write before a sync counts too: a full cache holds it up, and leaves each sync the
+ * same amount to do. */
 static void time_sync(struct log_writer *log, struct instant now) {
     enum { EQUAL_SYNCS = 3 };
     struct log_equal_syncs *equal = &log->equal_syncs;
     uint64_t took = duration_between(log->sync_began, now).nanoseconds, bytes = log->sync_bytes;
-    if (max_u64(took, equal->nanoseconds) - min_u64(took, equal->nanoseconds) > took / 8)
-        *equal = (struct log_equal_syncs){0, took, bytes, bytes};
+    uint64_t whole = log->sync_waited.nanoseconds + took;
+    if (max_u64(whole, equal->nanoseconds) - min_u64(whole, equal->nanoseconds) > whole / 8)
+        *equal = (struct log_equal_syncs){0, whole, bytes, bytes};
     equal->least_bytes = min_u64(equal->least_bytes, bytes);
     equal->most_bytes = max_u64(equal->most_bytes, bytes);
     bool is_fixed = ++equal->count >= EQUAL_SYNCS && equal->most_bytes >= 2 * equal->least_bytes;

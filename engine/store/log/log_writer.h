@@ -71,8 +71,9 @@ struct log_writer {
     uint64_t sync_offset; /* of the segment: where the last sync that was asked for ends */
     /* Of the interval policy: an interval after the oldest write that no sync covers. */
     struct instant sync_due;
-    struct instant sync_began;
-    uint64_t sync_bytes, bytes_before_sync; /* that the last sync covered; `bytes_written` then */
+    struct instant write_began, sync_began;
+    struct duration write_took, sync_waited; /* the last write; the last before that sync */
+    uint64_t sync_bytes, bytes_before_sync;  /* that the last sync covered; `bytes_written` then */
     struct log_equal_syncs { /* the last ones in a row that have taken equally long */
         uint64_t count, nanoseconds, least_bytes, most_bytes;
     } equal_syncs;
