@@ -61,8 +61,10 @@ static void ask(struct node *node, struct request *proposal, uint32_t member, ui
 /* Every replica is asked, so none is left for a hedge. */
 void votes_ask_others(struct node *node, struct request *proposal) {
     const struct quorum *quorum = &proposal->round.quorum;
-    uint32_t places =
-        proposer_to_ask(proposer_of(proposal), route_owners(node, quorum, proposal->began));
+    const struct proposer *proposer = proposer_of(proposal);
+    uint32_t places = proposer_to_ask(proposer, route_owners(node, quorum, proposal->began)) &
+                      ~proposer->votes.awaited;
+    proposal->proposal->awaits_map = 0;
     memset(proposal->proposal->refusals, 0, sizeof proposal->proposal->refusals);
     for (uint32_t i = 0; i < quorum->n; i++) {
         if (quorum_has(places, i))
@@ -167,7 +169,9 @@ bool votes_take_reply(struct node *node, struct request *proposal, uint32_t memb
                                                     .known = reply->at,
                                                     .ballot = {reply->ballot},
                                                     .held = reply->held});
-    } else if (reply->status != PEER_OTHER_MAP) { /* else the newer map will ask again */
+    } else if (reply->status == PEER_OTHER_MAP) {
+        proposal->proposal->awaits_map |= place;
+    } else {
         (void)votes_take_acceptance(proposal, place, reply->status,
                                     (reply->flags & PEER_FLAG_DURABLE) != 0);
     }
