@@ -113,7 +113,7 @@ static uint32_t stored_keyspaces(const struct hole *hole, uint32_t kind) {
 
 static uint32_t kinds_with(uint8_t flags) {
     if ((flags & MAY_DIVERGE) != 0)
-        return HOLE_KINDS + SERVICES;
+        return (uint32_t)HOLE_KINDS + SERVICES;
     return (flags & HAS_DIVERGED) != 0 ? HOLE_KINDS : HOLE_DIVERGED;
 }
 
