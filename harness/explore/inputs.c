@@ -60,6 +60,25 @@ static bool add_directory(struct inputs *inputs, const char *top, bool takes_sce
     return is_good;
 }
 
+static bool add_subdirectories(struct inputs *inputs, const char *top) {
+    struct dirent **names = NULL;
+    bool is_good = true;
+    int count = scandir(top, &names, NULL, versionsort);
+    for (int i = 0; i < count; i++) {
+        char path[PATH_MAX];
+        if (names[i]->d_name[0] != '.' &&
+            snprintf(path, PATH_MAX, "%s/%s", top, names[i]->d_name) < PATH_MAX)
+            is_good &= add_directory(inputs, path, true);
+        free(names[i]);
+    }
+    free(names);
+    return is_good;
+}
+
+static uint32_t count_of(const struct inputs *inputs) {
+    return inputs->scenarios.count + inputs->entries.count;
+}
+
 bool inputs_add(struct inputs *inputs, const char *path) {
     DIR *directory = opendir(path);
     if (directory == NULL && errno == ENOTDIR)
@@ -69,10 +88,12 @@ bool inputs_add(struct inputs *inputs, const char *path) {
         return false;
     }
     closedir(directory);
-    uint32_t before = inputs->scenarios.count + inputs->entries.count;
+    uint32_t before = count_of(inputs);
     if (!add_directory(inputs, path, true))
         return false;
-    if (inputs->scenarios.count + inputs->entries.count > before)
+    if (count_of(inputs) == before && !add_subdirectories(inputs, path))
+        return false;
+    if (count_of(inputs) > before)
         return true;
     (void)fprintf(stderr, "dunlin-sim: %s has neither scenarios (*.yaml) nor a corpus\n", path);
     return false;

@@ -4,8 +4,9 @@
  *     DIR/NAME.yaml       the same
  *     DIR/corpus/, DIR/shard-I-of-N/corpus/       entries that an earlier search kept
  *
- * Other directories below DIR are not read. Scenarios are read at once, so that a mistake in one is
- * named before the search begins. Entries are read when their turn comes.
+ * A DIR with none of these stands for the directories directly in it. Others are not read.
+ * Scenarios are read at once, so that a mistake in one is named before the search begins. Entries
+ * are read when their turn comes.
  */
 #ifndef DUNLIN_HARNESS_INPUTS_H
 #define DUNLIN_HARNESS_INPUTS_H

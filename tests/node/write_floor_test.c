@@ -1,5 +1,5 @@
 /* What a node may write before it knows the floor, and what it says of wrong clocks. The losses
- * that the floor prevents are cases of the simulator: scenarios/cases/floor_*.yaml. */
+ * that the floor prevents are the cases floor_*.yaml below scenarios/cases. */
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
 #include "tests/node/support/whole/small_cluster.h"

@@ -105,6 +105,14 @@ class Explore(unittest.TestCase):
         seen = map(json.loads, (self.folder / "out/findings.jsonl").read_text().splitlines())
         self.assertEqual(len({found["from"] for found in seen if found["source"] == "given"}), 3)
 
+    def test_a_directory_without_scenarios_stands_for_those_directly_in_it(self):
+        for path in "cases/a/wrong", "cases/a/search/deeper", "cases/b/wrong":
+            (self.folder / path).parent.mkdir(parents=True)
+            (self.folder / f"{path}.yaml").write_text("name: wrong\nnodes: 3\n")
+        read = re.findall(r"(\S+)\.yaml:2", self.sim("explore --runs 1 cases", code=2))
+        self.assertEqual(read, ["cases/a/wrong", "cases/b/wrong"])
+        self.assertNotIn("deeper", self.sim("explore --runs 1 cases/a", code=2))
+
     def test_only_scenarios_with_the_text_are_run(self):
         self.sim("explore --runs 6 --jobs 1 --storms 0 --having crash --out search")
         entries = list((self.folder / "search").glob("corpus/*.yaml"))

@@ -49,7 +49,7 @@ class Excuses(unittest.TestCase):
 
     def test_a_run_counts_the_rows_that_it_uses(self):
         for name, case in NEEDED_BY.items():
-            text = (ROOT / f"scenarios/cases/{case}.yaml").read_text()
+            text = next(ROOT.glob(f"scenarios/cases/*/{case}.yaml")).read_text()
             self.assertIn(name, run(text.replace("model: true", "model: false"))["excuses"])
 
     def test_a_finding_of_cost_hides_no_later_one_of_safety(self):

@@ -298,6 +298,7 @@ static void every_scenario_of_the_repository_loads(void **state) {
     glob_t files;
     assert_int_equal(glob(source_path("scenarios/*.yaml"), 0, NULL, &files), 0);
     assert_int_equal(glob(source_path("scenarios/*/*.yaml"), GLOB_APPEND, NULL, &files), 0);
+    assert_int_equal(glob(source_path("scenarios/cases/*/*.yaml"), GLOB_APPEND, NULL, &files), 0);
     assert_true(files.gl_pathc >= 15);
     for (size_t i = 0; i < files.gl_pathc; i++) {
         struct buffer problem = {0};
