@@ -1,7 +1,9 @@
 #include "engine/store/work/dead_bytes.h"
 
 #include "engine/base/hash.h"
+#include "engine/base/min_max.h"
 #include "engine/store/memtable/memtables.h"
+#include "engine/store/work/work.h"
 
 enum {
     PROBES_MAX = 512,
@@ -11,6 +13,8 @@ enum {
     PAUSE_PER_DURATION = 50, /* a slow disk spends 2 % of its time on surveys, */
     PAUSE_SECONDS_MAX = 300, /* but one that once hung is not left alone for ever */
     PRESSING_PAUSE_PER_DURATION = 4,
+    PAUSE_PER_PROBE = 4,
+    SLOW_PROBE_MILLISECONDS = 5,
     MANY_WRITES_ONE_IN = 100, /* of the entries */
 };
 
@@ -41,10 +45,13 @@ static bool is_surveying(const struct dead_bytes *account) {
 }
 
 bool dead_bytes_has_work(const struct dead_bytes *account) {
-    return is_surveying(account) && !account->probe.wait.pending;
+    return is_surveying(account) && !account->probe.wait.pending &&
+           account->paused_until.nanoseconds == 0;
 }
 
 struct instant dead_bytes_deadline(const struct dead_bytes *account, const struct store *store) {
+    if (account->paused_until.nanoseconds != 0)
+        return account->paused_until;
     if (store->live->version->all_runs == 0 || is_surveying(account))
         return INSTANT_NEVER;
     if (account->ranges_removed != store->figures.ranges_removed)
@@ -95,6 +102,17 @@ static void note_fate(struct dead_bytes *account, enum byte_fate fate) {
         account->next_expiry = probe->expires;
 }
 
+/* Reads without a pause would take all the time of a slow disk from the writers. The pause does not
+ * count as a part of the survey's duration. */
+static void pause_probes(struct dead_bytes *account, struct instant now) {
+    uint64_t took = duration_between(account->probe_began_at, now).nanoseconds;
+    if (took < duration_of_milliseconds(SLOW_PROBE_MILLISECONDS).nanoseconds)
+        return;
+    struct duration pause = {min_u64(took * PAUSE_PER_PROBE, duration_of_seconds(1).nanoseconds)};
+    account->paused_until = instant_after(now, pause);
+    account->began_at = instant_after(account->began_at, pause);
+}
+
 /* Each probe has its own stretch of the bytes. Its place in there is scattered, so that no pattern
  * in the keys can keep step with the probes. */
 static void probe_next(struct dead_bytes *account, struct store *store, struct effects *effects) {
@@ -105,6 +123,7 @@ static void probe_next(struct dead_bytes *account, struct store *store, struct e
             return;
         }
         uint64_t within = hash_mix(account->probes_done, account->installs) % stretch;
+        account->probe_began_at = store->now;
         byte_probe_begin(&account->probe, store, account->probes_done * stretch + within);
     }
     enum byte_fate fate = byte_probe_advance(&account->probe, store, effects);
@@ -113,12 +132,17 @@ static void probe_next(struct dead_bytes *account, struct store *store, struct e
     note_fate(account, fate);
     byte_probe_end(&account->probe, store);
     account->probes_done++;
+    if (is_surveying(account) && !store->work->rests)
+        pause_probes(account, store->now);
 }
 
 bool dead_bytes_pump(struct dead_bytes *account, struct store *store, struct effects *effects) {
     /* A program that opens a store only briefly pays nothing. */
     if (account->late.nanoseconds == 0)
         pause_after(account, (struct duration){0}, store->now);
+    if (instant_before(store->now, account->paused_until))
+        return false;
+    account->paused_until = (struct instant){0};
     if (is_surveying(account))
         probe_next(account, store, effects);
     else if (instant_reached(store->now, dead_bytes_deadline(account, store)))

@@ -32,7 +32,8 @@ struct dead_bytes {
     struct dead_findings booked, found; /* by the last survey, and by the one under way */
     uint32_t probe_count, probes_done;  /* These two counts differ while a survey is under way. */
     struct byte_probe probe;
-    struct instant began_at;
+    struct instant began_at, probe_began_at;
+    struct instant paused_until; /* between two probes of a slow disk; 0: no pause */
     struct instant soon, late; /* when the next one begins, if much or little has changed */
     struct instant pressing;   /* the same after a removed range, which may hide half of all */
     struct instant earliest;   /* The earliest start that the speed of the disk allows. */

@@ -28,6 +28,15 @@ void log_priority_note_slice(struct log_priority *priority, const struct log_wri
     priority->resumes_at_bytes = log->bytes_written + bytes;
 }
 
+void log_priority_note_write(struct log_priority *priority, uint64_t bytes, struct duration took) {
+    if (bytes >= SLICE_BYTES_MIN)
+        priority->write_bytes = bytes * LATE / max_u64(took.nanoseconds, 1);
+}
+
+uint64_t log_priority_write_bytes(const struct log_priority *priority) {
+    return max_u64(priority->write_bytes, SLICE_BYTES_MIN);
+}
+
 struct instant log_priority_due(const struct log_priority *priority, const struct log_writer *log) {
     return priority->pause.nanoseconds == 0 || log->bytes_written >= priority->resumes_at_bytes
                ? (struct instant){0}

@@ -2,6 +2,7 @@
 
 #include "engine/store/cache/cache.h"
 #include "engine/store/work/level_targets.h"
+#include "engine/store/work/pacing.h"
 
 void table_output_init(struct table_output *output, struct store *store, uint32_t level,
                        struct table_context *context, enum trouble_kind trouble,
@@ -154,6 +155,7 @@ static uint64_t draw(struct table_output *output, struct disk_wait *wait) {
 static void start_write(struct table_output *output, struct bytes bytes, uint64_t offset,
                         struct effects *effects) {
     output->writing = bytes.size;
+    output->write_began = output->store->now;
     output->bytes_written += bytes.size;
     effects_write(effects, draw(output, &output->write_wait), output->file, offset, bytes);
 }
@@ -212,6 +214,13 @@ static void complete_table(struct table_output *output) {
     output->finishing = output->is_cut = false;
 }
 
+static void end_write(struct table_output *output) {
+    struct store *store = output->store;
+    table_builder_drained(output->builder, output->writing);
+    pacing_note_table_write(store, output->writing,
+                            duration_between(output->write_began, store->now));
+}
+
 void table_output_on_done(struct disk_wait *wait, enum disk_status status,
                           struct effects *effects) {
     struct table_output *output = wait->owner;
@@ -222,7 +231,7 @@ void table_output_on_done(struct disk_wait *wait, enum disk_status status,
         return;
     }
     if (wait == &output->write_wait)
-        table_builder_drained(output->builder, output->writing);
+        end_write(output);
     else if (wait == &output->sync_wait)
         complete_table(output);
     else

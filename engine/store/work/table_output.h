@@ -32,6 +32,7 @@ struct table_output {
     uint64_t write_bytes;  /* so many are written at once, or a block more */
     uint64_t room_seen_at; /* bytes of the table when has_room was last worked out */
     bool room_seen;
+    struct instant write_began;
     size_t writing;     /* bytes of the write under way */
     struct buffer tail; /* everything that came out of finishing: the metadata lies at its end */
     bool is_cut;        /* the present table takes no more entries */

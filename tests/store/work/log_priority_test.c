@@ -59,11 +59,24 @@ static void pauses_are_bounded_and_fade_while_the_log_moves(void **state) {
     assert_int_equal(log_priority_due(&priority, &log).nanoseconds, 0);
 }
 
+static void a_table_is_written_in_pieces_that_the_disk_takes_in_a_moment(void **state) {
+    (void)state;
+    struct log_priority priority = {0};
+    assert_int_equal(log_priority_write_bytes(&priority), 32 * 1024);
+    log_priority_note_write(&priority, 32 * 1024, duration_of_milliseconds(5));
+    assert_int_equal(log_priority_write_bytes(&priority), 320 * 1024);
+    log_priority_note_write(&priority, 100, duration_of_milliseconds(5)); /* the end of a table */
+    assert_int_equal(log_priority_write_bytes(&priority), 320 * 1024);
+    log_priority_note_write(&priority, 320 * 1024, duration_of_seconds(2));
+    assert_int_equal(log_priority_write_bytes(&priority), 32 * 1024);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(slices_pause_only_if_they_may_hold_up_a_request),
         cmocka_unit_test(a_pause_ends_when_the_log_has_written_as_much),
         cmocka_unit_test(pauses_are_bounded_and_fade_while_the_log_moves),
+        cmocka_unit_test(a_table_is_written_in_pieces_that_the_disk_takes_in_a_moment),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
