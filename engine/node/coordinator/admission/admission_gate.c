@@ -32,14 +32,16 @@ static bool are_enough(struct node *node, const struct quorum *plan, struct inst
 }
 
 /* A hint makes more work than it saves, so it takes idle replicas to do without a busy one.
- * Fallbacks count only if all others are idle. */
+ * Fallbacks count only if all others are idle. Nothing is reserved with them, so their credit must
+ * cover what has `passed` a busy replica, and is not answered yet. */
 static bool others_suffice(struct node *node, const struct quorum *plan, struct instant began,
-                           uint32_t others, enum lane_kind kind, unsigned needed) {
+                           uint32_t others, uint64_t passed, enum lane_kind kind, unsigned needed) {
     uint32_t fallbacks = route_fallbacks(node, plan, began, (needed & QUORUM_OF_READ) != 0);
     uint32_t idle = 0;
     for (uint32_t i = 0; i < plan->list_size; i++) {
-        if (quorum_has(others | fallbacks, i) &&
-            lane_is_idle(lane_at(node, plan, i, kind), node->now))
+        const struct lane *lane =
+            quorum_has(others | fallbacks, i) ? lane_at(node, plan, i, kind) : NULL;
+        if (lane != NULL && lane_is_idle(lane, node->now) && (i < plan->n || passed < lane->limit))
             idle |= 1U << i;
     }
     fallbacks = (idle & others) == others ? idle & fallbacks : 0;
@@ -84,8 +86,10 @@ static struct lane *replicas_gate(struct node *node, const struct quorum *plan, 
     if (closed == 0 || !are_enough(node, plan, began, usable, fallbacks, needed) ||
         (closed == stopped && are_enough(node, plan, began, usable & ~closed, 0, needed)))
         return NULL;
-    if (are_enough(node, plan, began, usable & ~closed, fallbacks, needed))
-        return others_suffice(node, plan, began, usable & ~closed, kind, needed) ? NULL : awaited;
+    uint32_t open = usable & ~closed;
+    uint64_t passed = awaited->held - awaited->asked;
+    if (are_enough(node, plan, began, open, fallbacks, needed))
+        return others_suffice(node, plan, began, open, passed, kind, needed) ? NULL : awaited;
     if (quorum_count(closed) == 1 && !is_self(node, awaited->member) &&
         !lane_is_idle(awaited, node->now))
         peer_note_wanted(node->peers->members[awaited->member], node->now);
@@ -150,14 +154,15 @@ uint32_t admission_spare(struct node *node, const struct request *request, uint3
         const struct lane *lane = lane_at(node, plan, i, kind);
         uint64_t most = max_u64(lane->limit, SPARED_FROM);
         bool is_behind = lane->asked >= most && !lane_is_idle(lane, node->now);
-        if ((is_behind && lane->asked >= jammed_from(lane)) ||
-            slow_members_is_backed_up(node, lane->member))
+        if (is_behind && lane->asked >= jammed_from(lane))
             jammed |= 1U << i;
-        else if (is_behind || is_wanted(node, lane->member))
+        else if (is_behind || is_wanted(node, lane->member) ||
+                 slow_members_is_backed_up(node, lane->member))
             spared |= 1U << i;
     }
     spared |= jammed;
-    if (spared != 0 && !others_suffice(node, plan, request->began, usable & ~spared, kind, needed))
+    if (spared != 0 &&
+        !others_suffice(node, plan, request->began, usable & ~spared, 0, kind, needed))
         spared = are_enough(node, plan, request->began, usable & ~jammed, 0, needed) ? jammed : 0;
     MARK_IF(node, spared != 0, SLOW_REPLICA_SPARED);
     return spared;
