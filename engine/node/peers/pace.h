@@ -19,6 +19,7 @@
 enum {
     PACE_DELAY_MILLISECONDS = 200,
     PACE_BYTES_FIRST = 64 << 10, /* while nothing is known of the link */
+    PACE_BYTES_FIRST_BESIDE_REQUESTS = 16 << 10,
     PACE_BYTES_MIN = 4 << 10,
     PACE_BYTES_MAX = 8 << 20,
 };
@@ -29,6 +30,12 @@ struct pace {
     struct instant narrowed_at; /* answers to what was sent before say nothing new */
     struct duration least;      /* that an answer has taken; 0: none has come */
 };
+
+/* An unknown link may be narrow, and requests would wait behind the first bytes. */
+static inline void pace_begin_beside_requests(struct pace *pace) {
+    if (pace->bytes == 0)
+        pace->bytes = PACE_BYTES_FIRST_BESIDE_REQUESTS;
+}
 
 /* How many may be under way. */
 uint64_t pace_bytes(const struct pace *pace);
