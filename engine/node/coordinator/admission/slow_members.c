@@ -184,14 +184,22 @@ bool slow_members_is_backed_up(const struct node *node, uint32_t member) {
            lateness_is_overdue(&slowness_of(node, member)->lateness, &rules, node->now);
 }
 
+/* An answer of long ago may have stood in a queue that has gone. The greeting shows the distance. */
+static uint64_t round_trip_to(const struct node *node, uint32_t member) {
+    const struct lateness *lateness = &slowness_of(node, member)->lateness;
+    uint64_t timeout = node->config.request_timeout.nanoseconds;
+    if (duration_between(lateness->judged_at, node->now).nanoseconds <= timeout)
+        return lateness->usual.nanoseconds;
+    uint64_t greeting = node->peers->members[member]->greeting_took.nanoseconds;
+    return min_u64(lateness->usual.nanoseconds, max_u64(timeout / 16, greeting));
+}
+
 /* The notice travels, and then an update reaches its owner, reads and is replicated: less than
  * three round trips. A node that has only forwarded so far has measured none, and must guess. */
 static struct duration pause_between_owners(const struct node *node) {
     uint64_t timeout = node->config.request_timeout.nanoseconds, longest = 0;
-    for (uint32_t member = 0; members_next(node, &member); member++) {
-        uint64_t usual = slowness_of(node, member)->lateness.usual.nanoseconds;
-        longest = usual > longest ? usual : longest;
-    }
+    for (uint32_t member = 0; members_next(node, &member); member++)
+        longest = max_u64(longest, round_trip_to(node, member));
     uint64_t pause = longest == 0 ? timeout / 4 : timeout / 16 + 3 * longest;
     return (struct duration){pause < timeout / 2 ? pause : timeout / 2};
 }
