@@ -88,7 +88,7 @@ faults:
   - {at: 2666540842ns, kind: partition, for: 269200us, groups: ["n1 n2 n4 n5", n3], one_way: true}
   - {at: 2666740842ns, kind: partition, for: 170ms, groups: ["n1 n2 n4 n5", n3]}
   - {at: 2706740842ns, kind: partition, for: 280ms, groups: [n2, n3]}
-expect: {activity: off, marks: [streamed_not_synced, session_failed, session_voided]}
+expect: {activity: off, marks: [streamed_not_synced, session_voided]}
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

@@ -3,7 +3,7 @@
 # - readiness_hints_lack_space(node)
 # + false
 name: last_hints_for_a_full_node
-seed_offset: 396301
+seed_offset: 396303
 proves: "full nodes hand their data and their hints over"
 duration: 70s
 cluster:

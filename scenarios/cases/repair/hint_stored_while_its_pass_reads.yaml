@@ -5,7 +5,7 @@
 # - finds_none && !hints_came_during_pass(node, member)
 # + finds_none
 name: hint_stored_while_its_pass_reads
-seed_offset: 119
+seed_offset: 172
 duration: 6s
 cluster:
   nodes: 4

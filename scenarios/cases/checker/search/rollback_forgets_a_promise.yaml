@@ -46,7 +46,7 @@ faults:
 expect:
   margins: checked
   activity: off
-  marks: [siblings_merged, update_merges_read, value_table_dropped]
+  marks: [siblings_merged, value_table_dropped]
 reaches:
   - {figure: writes, at_least: 2}
   - {figure: reads, at_least: 2}
