@@ -1,4 +1,5 @@
 /* Where a replica casts no vote because it may have lost one, and how that is shown. */
+#include "engine/base/bits.h"
 #include "engine/base/mark.h"
 #include "engine/data/entry_key.h"
 #include "engine/node/core/core.h"
@@ -166,16 +167,27 @@ bool loss_has_hole(const struct node *node, const struct placement *place, uint3
     return holes != 0 && (holes >> keyspace_index(node, place) & 1) != 0;
 }
 
-bool loss_stops_key(const struct node *node, const struct placement *place) {
+static bool stops_majority(const struct node *node, const struct placement *place,
+                           uint32_t places) {
     uint32_t holes = 0, given_up = 0;
     for (uint32_t i = 0; i < place->n; i++) {
         bool is_given_up = member_parting(node, place->list[i]) == MEMBER_IS_LOST;
-        if ((place->was >> i & 1) == 0)
+        if ((places >> i & 1) == 0)
             continue;
         given_up += is_given_up;
         holes += !is_given_up && loss_has_hole(node, place, place->list[i]);
     }
-    return holes > 0 && holes + given_up >= most_of(place->before);
+    return holes > 0 && holes + given_up >= most_of(bits_count(places));
+}
+
+/* With `w: local`, a ballot also needs most of the replicas in its client's data centre. */
+bool loss_stops_key(const struct node *node, const struct placement *place) {
+    const struct keyspace_config *config = &place->keyspace->config;
+    uint32_t near = 0;
+    for (uint32_t i = 0; config->w_place == QUORUM_LOCAL && i < place->n; i++)
+        near |= (uint32_t)member_is_near(node, place->list[i]) << i;
+    return stops_majority(node, place, place->was) ||
+           (!config->linearizable && stops_majority(node, place, place->was & near));
 }
 
 /* If another directory of this node has voted, every majority with this node has an intact replica

@@ -1,6 +1,8 @@
-# Lost disks stop the ballots of a key that moves. A DEL meets the promise of a failed ballot, and
-# ends in doubt although its local quorum has stored it.
-# fails by: availability
+# Lost disks stop the ballots in the client's data centre. A DEL began one that had to fail, and the
+# next DEL met its promise, and ended in doubt although its local quorum had stored it.
+# proof: engine/node/replica/loss/loss_votes.c
+# - (!config->linearizable && stops_majority
+# + (false && stops_majority
 name: delete_is_in_doubt_while_ballots_are_stopped
 seed_offset: 5100209
 duration: 14902ms
