@@ -211,7 +211,9 @@ enum healing_find healing_look(struct node *node) {
         healing->awaits_members = false;
         schedule(node, (struct duration){0});
     }
-    if (replica_loss(node)->has_news) {
+    const struct loss_state *loss = replica_loss(node);
+    if (loss->has_news ||
+        (loss->withholds_report && instant_reached(node->now, loss->reports_from))) {
         look_at_losses(node);
         if (has_work_left(node))
             schedule(node, (struct duration){0});

@@ -428,7 +428,7 @@ static void forget_missed(struct holes *holes) {
 bool holes_review(struct holes *holes, const struct partition_view *view) {
     follow_placement(holes, view);
     struct hole next = holes->of[view->partition];
-    uint32_t open = holes_in(holes, view->partition);
+    uint32_t open = holes_in(holes, view->partition), reported = next.reported;
     bool wants_sessions = false, claims = false;
     next.hopeless = 0;
     for (uint32_t i = 0; i < holes->keyspace_count; i++) {
@@ -440,7 +440,7 @@ bool holes_review(struct holes *holes, const struct partition_view *view) {
         claims |= keyspace->is_linearizable && (keyspace->is_next || (open >> i & 1) == 0);
         if (!view->is_compared)
             continue;
-        next.reported = next.hopeless;
+        next.reported = next.hopeless & (reported | ~view->withheld);
         wants_sessions |= progress == NEEDS_SESSIONS;
         claims |= keyspace->is_linearizable && progress >= NEEDS_CLAIM;
         close_in(&next, (uint32_t)(progress == IS_FILLED) << i);

@@ -17,7 +17,7 @@
  *    with a claim of the partition.
  *    A sole other replica may be outdated without knowing it, so a third member must be heard.
  * 4. In other keyspaces, a replica that has compared with the missed directory counts as intact.
- * 5. A loss is reported exactly while rule 3 cannot be met. Only the operator waives that.
+ * 5. A loss is reported while rule 3 cannot be met. Only the operator waives that.
  * 6. An old disk that has taken writes by an old map has holes that no replica can close.
  *
  * This module knows no node, store or clock. loss.h tells it what happens, and
@@ -113,6 +113,7 @@ struct partition_view {
     uint32_t centres[RING_LIST_MAX];              /* the places in the data centre of each place */
     uint32_t given_up;
     bool is_forced; /* The operator has given those up by force, and so accepted any loss. */
+    uint32_t withheld; /* keyspaces that get no new report yet */
     struct bytes quarantined; /* this node's leaves */
     bool is_compared;         /* with all other replicas, and no member has named a newer map */
     bool has_second_opinion;  /* Two other members have been heard, or all that there are. */

@@ -135,6 +135,21 @@ static void accept_in(struct node *node, uint16_t partition, uint32_t keyspaces)
     MARK_IF(node, closed != 0, HOLE_ACCEPTED, .partition = partition, .number = closed);
 }
 
+/* A replica may have refilled just before another lost its disk, and its statement may still be
+ * under way. So a hole must stay hopeless for a moment before it is reported. */
+static bool review_partition(struct node *node, struct partition_view *view) {
+    struct loss_state *loss = &node->replica->loss;
+    const struct hole *hole = &loss->holes.of[view->partition];
+    uint32_t was_hopeless = hole->hopeless;
+    view->withheld = instant_before(node->now, loss->reports_from) ? ~0U : ~was_hopeless;
+    bool wants_sessions = holes_review(&loss->holes, view);
+    if ((hole->hopeless & ~was_hopeless) != 0)
+        loss->reports_from = instant_after(
+            node->now, (struct duration){node->config.request_timeout.nanoseconds / 8});
+    loss->withholds_report |= view->is_compared && hole->hopeless != hole->reported;
+    return wants_sessions;
+}
+
 /* A node concludes nothing about a partition before it has the map of each member that it heard. */
 static void review_partitions(struct node *node, const uint32_t *accepted) {
     struct loss_state *loss = &node->replica->loss;
@@ -159,7 +174,7 @@ static void review_partitions(struct node *node, const uint32_t *accepted) {
         view.has_second_opinion = heard >= 2 || has_newest_map;
         if (accepted != NULL && view.is_compared)
             accept_in(node, view.partition, accepted[i]);
-        if (holes_review(&loss->holes, &view) && loss_can_close_holes(node))
+        if (review_partition(node, &view) && loss_can_close_holes(node))
             trust_require_sync(trust, view.partition, TRUST_DATA_RETURNS);
     }
     buffer_deinit(&quarantined);
@@ -177,6 +192,7 @@ static bool has_heard_notes(const struct node *node) {
 void loss_review(struct node *node) {
     struct loss_state *loss = &node->replica->loss;
     follow_keyspaces(node);
+    loss->withholds_report = false;
     if (loss->holes.open > 0)
         review_partitions(node, NULL);
     map_doubt_review(node);

@@ -41,6 +41,8 @@ struct loss_peer {
 struct loss_state {
     struct holes holes;
     LIST_OF(struct loss_peer) peers; /* by member */
+    struct instant reports_from; /* A hole has lately become hopeless. */
+    bool withholds_report;       /* until then */
     bool has_news;        /* This node's holes or a peer's may have changed since the last look. */
     bool has_heard_all;   /* Every member has told this process its floor. */
     bool doubts_log;      /* The node's last votes may be lost (engine/store/store_receipts.h). */

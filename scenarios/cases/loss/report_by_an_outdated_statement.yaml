@@ -1,6 +1,8 @@
-# Two more disks go just as n6 has refilled. Its statement is still under way, so n8 counts it among
-# the replicas that lack data, and reports a loss that has no cause.
-# fails by: margins
+# Two more disks go just as n6 has refilled. Its statement is still under way, so n8 counted it
+# among the replicas that lack data, and reported a loss that had no cause.
+# proof: engine/node/replica/loss/holes.c
+# - next.hopeless & (reported | ~view->withheld);
+# + next.hopeless | (reported & 0);
 name: report_by_an_outdated_statement
 seed_offset: 5100600
 duration: 17290ms
