@@ -4,6 +4,7 @@
 
 #include "engine/cluster/peer_message.h"
 #include "engine/node/core/core.h"
+#include "sim/world_traffic.h"
 
 void injector_meet_node(struct injector *injector, uint32_t node, const struct node_config *config,
                         struct node *const *running) {
@@ -58,9 +59,19 @@ void injector_other_cluster(struct injector *injector, const struct action *acti
         impostor_start_foreigner(injector->impostor, node);
 }
 
+/* The old program would found a cluster of its own version, whose keyspaces promise less than those
+ * of a scenario without `old_program`. */
+static bool may_found_old_cluster(const struct injector *injector, uint32_t node) {
+    return !scenario_has_old_program(injector->scenario) && !injector->history->truth.is_real &&
+           node < injector->scenario->cluster.founder_count &&
+           (injector->nodes[node].has_mark || injector->nodes[node].awaits_mark ||
+            world_disk_used(injector->world, node) == 0);
+}
+
 void injector_prepare_start(struct injector *injector, uint32_t node, struct node_config *config,
                             struct member_config *members) {
     injector_give_secrets(injector, node, config);
+    injector->nodes[node].has_old_program &= !may_found_old_cluster(injector, node);
     config->protocol_newest = injector->nodes[node].has_old_program ? PEER_PROTOCOL_OLDEST : 0;
     injector->nodes[node].was_outdated = false;
     injector_give_mark(injector, node, config);
