@@ -229,12 +229,14 @@ static bool is_overtaken_by_map(const struct need *need, uint32_t node, uint64_t
 /* Where the scenario's own settings or an overloaded disk leave a request too little time, only an
  * early failure is to blame. While a move changes the owner of a key with ballots, the time that
  * counts is the former owner's turn: after it, the two compete. A node that sheds load has as
- * little patience. */
+ * little patience, and a quarter of that once a client has given up. */
 static bool may_have_timed_out(const struct need *need, struct node_set parties,
                                const struct ended_request *request, uint64_t took) {
     bool is_shed = bytes_start_with(request->why, bytes_of_text("-BUSY")) &&
                    need->begun < need->uptime->nodes[need->node].sheds_until;
     uint64_t parts = is_shed || (needs_votes(need) && need->place.moves) ? 8 : 2;
+    if (is_shed && need->begun < need->uptime->nodes[need->node].hurries_until)
+        parts = 32;
     bool is_late = false, is_overtaken = false;
     if (need->keyspace.sloppy && !node_set_includes(need->linked, parties))
         parties = need->linked;

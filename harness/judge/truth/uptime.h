@@ -45,6 +45,7 @@ struct node_uptime {
     bool may_be_refused;     /* its disk may be of a cluster or a map that the others have left */
     uint64_t impaired_until; /* while the node is stopping: until when other faults impair it */
     uint64_t sheds_until;    /* its clients have lately waited in vain */
+    uint64_t hurries_until;  /* one of them has given up */
     uint64_t slow_until;     /* its store works around damage, or its disk is overloaded */
     struct disk_load {
         uint64_t at, busy, excess;
