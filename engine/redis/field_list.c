@@ -5,11 +5,17 @@
 void field_list_deinit(struct field_list *fields) {
     LIST_DEINIT(&fields->collection);
     id_map_deinit(&fields->names);
+    arena_deinit(&fields->mapped);
+}
+
+void field_list_forget_names(struct field_list *fields) {
+    id_map_deinit(&fields->names);
+    arena_clear(&fields->mapped);
 }
 
 void field_list_open(struct field_list *fields, enum value_type type, struct bytes stored) {
     struct collection *collection = &fields->collection;
-    id_map_deinit(&fields->names);
+    field_list_forget_names(fields);
     fields->searches = 0;
     fields->index = collection_index_of(stored);
     fields->blocks_left = collection_blocks(fields->index.count);

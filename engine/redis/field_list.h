@@ -14,6 +14,7 @@
 #ifndef DUNLIN_REDIS_FIELD_LIST_H
 #define DUNLIN_REDIS_FIELD_LIST_H
 
+#include "engine/base/arena.h"
 #include "engine/base/id_map.h"
 #include "engine/data/object/collection.h"
 
@@ -26,10 +27,12 @@ struct field_list {
     uint64_t visits; /* of fields, for the meter of steps, which resets it */
     /* Of a sorted set, which is not in the order of its names: see sorted_set.c. */
     struct id_map names;
+    struct arena mapped; /* has what `names` leads to */
     uint32_t searches;
 };
 
 void field_list_deinit(struct field_list *fields);
+void field_list_forget_names(struct field_list *fields);
 /* The fields borrow from `stored`. No bytes are no fields. */
 void field_list_open(struct field_list *fields, enum value_type type, struct bytes stored);
 

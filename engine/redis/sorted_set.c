@@ -6,7 +6,7 @@ enum { STEPS_OF_STORED_SCORE = 30, NAMES_PER_STEP = 4, COMPARED_BYTES_PER_STEP =
 enum {
     WALKS_BEFORE_MAP = 16, /* A map of the names costs as much as several walks over them. */
     MAPPED_NAMES_MAX = 2 * COLLECTION_FIELDS_MAX,
-    STEPS_OF_MAPPED_NAME = 3,
+    STEPS_OF_MAPPED_NAME = 10,
 };
 
 enum score_form sorted_set_parse(struct key_runner *runner, struct bytes word,
@@ -15,12 +15,41 @@ enum score_form sorted_set_parse(struct key_runner *runner, struct bytes word,
     return host_score_parse(word, score);
 }
 
-struct score sorted_set_score_at(struct key_runner *runner, uint32_t rank) {
-    CHECK(runner->fields.collection.type == VALUE_ZSET);
+/* A score is converted once, when it is first needed. */
+struct mapped_member {
+    struct bytes text;
     struct score score;
-    (void)host_score_parse(field_list_at(&runner->fields, rank)->value, &score);
+    bool is_converted;
+};
+
+static struct score convert(struct key_runner *runner, struct bytes text) {
+    struct score score;
+    (void)host_score_parse(text, &score);
     runner->steps += STEPS_OF_STORED_SCORE;
     return score;
+}
+
+static struct score score_of(struct key_runner *runner, struct mapped_member *member) {
+    if (!member->is_converted)
+        member->score = convert(runner, member->text);
+    member->is_converted = true;
+    return member->score;
+}
+
+/* The map has every member, but also removed ones, and only one of two names with the same hash. */
+static struct mapped_member *look_up(struct key_runner *runner, struct bytes name) {
+    if (runner->fields.names.count == 0)
+        return NULL;
+    runner->steps += STEPS_OF_MAPPED_NAME + name.size / COMPARED_BYTES_PER_STEP;
+    return id_map_get(&runner->fields.names, hash64(name));
+}
+
+struct score sorted_set_score_at(struct key_runner *runner, uint32_t rank) {
+    CHECK(runner->fields.collection.type == VALUE_ZSET);
+    const struct collection_field *field = field_list_at(&runner->fields, rank);
+    struct mapped_member *mapped = look_up(runner, field->name);
+    bool is_mapped = mapped != NULL && mapped->text.data == field->value.data;
+    return is_mapped ? score_of(runner, mapped) : convert(runner, field->value);
 }
 
 static bool walk_names(struct key_runner *runner, struct bytes name, uint32_t *rank) {
@@ -34,18 +63,25 @@ static bool walk_names(struct key_runner *runner, struct bytes name, uint32_t *r
     return i < members->count;
 }
 
-/* The map leads from the hash of a name to the address of its bytes, which stays while ranks move.
- * It has every member, but also removed ones, and only one of two names with the same hash. */
-static void map_name(struct key_runner *runner, struct bytes name) {
-    id_map_put(&runner->fields.names, hash64(name),
-               name.data != NULL ? (void *)(uintptr_t)name.data : runner);
-    runner->steps += STEPS_OF_MAPPED_NAME + name.size / COMPARED_BYTES_PER_STEP;
+static void map_member(struct key_runner *runner, struct bytes name, struct mapped_member member) {
+    struct mapped_member *mapped = look_up(runner, name);
+    if (mapped == NULL) {
+        mapped = arena_allocate(&runner->fields.mapped, sizeof *mapped);
+        id_map_put(&runner->fields.names, hash64(name), mapped);
+    }
+    *mapped = member;
 }
 
-static void map_names(struct key_runner *runner, const struct collection *members) {
-    id_map_deinit(&runner->fields.names);
+static void map_members(struct key_runner *runner, const struct collection *members) {
+    field_list_forget_names(&runner->fields);
     for (uint32_t i = 0; i < members->count; i++)
-        map_name(runner, members->items[i].name);
+        map_member(runner, members->items[i].name,
+                   (struct mapped_member){.text = members->items[i].value});
+}
+
+static uint32_t rank_of_member(struct key_runner *runner, struct bytes name, struct score score) {
+    struct sorted_bound place = {.has_score = true, .has_name = true, .score = score, .name = name};
+    return sorted_set_rank_of(runner, &place);
 }
 
 bool sorted_set_find(struct key_runner *runner, struct bytes name, uint32_t *rank) {
@@ -54,17 +90,12 @@ bool sorted_set_find(struct key_runner *runner, struct bytes name, uint32_t *ran
     if (++fields->searches <= WALKS_BEFORE_MAP)
         return walk_names(runner, name, rank);
     if (fields->names.count == 0 || fields->names.count > MAPPED_NAMES_MAX)
-        map_names(runner, members);
-    const void *address = id_map_get(&fields->names, hash64(name));
-    runner->steps += STEPS_OF_MAPPED_NAME + name.size / COMPARED_BYTES_PER_STEP;
-    if (address == NULL)
+        map_members(runner, members);
+    struct mapped_member *mapped = look_up(runner, name);
+    if (mapped == NULL)
         return false;
-    uint32_t i = 0;
-    while (i < members->count && members->items[i].name.data != address)
-        i++;
-    runner->steps += i / CALL_FIELDS_MOVED_PER_STEP;
-    *rank = i;
-    return (i < members->count && bytes_equal(members->items[i].name, name)) ||
+    *rank = rank_of_member(runner, name, score_of(runner, mapped));
+    return (*rank < members->count && bytes_equal(members->items[*rank].name, name)) ||
            walk_names(runner, name, rank);
 }
 
@@ -87,14 +118,16 @@ uint32_t sorted_set_rank_of(struct key_runner *runner, const struct sorted_bound
         else
             high = middle;
     }
+    /* One command may search for thousands of members, so the meter cannot wait for its end. */
+    runner->steps += CALL_STEPS_OF_FIELD * runner->fields.visits;
+    runner->fields.visits = 0;
     return low;
 }
 
 void sorted_set_insert(struct key_runner *runner, struct collection_field member,
                        struct score score) {
-    struct sorted_bound place = {
-        .has_score = true, .has_name = true, .score = score, .name = member.name};
-    collection_insert(field_list_all(&runner->fields), sorted_set_rank_of(runner, &place), member);
+    collection_insert(field_list_all(&runner->fields), rank_of_member(runner, member.name, score),
+                      member);
     if (runner->fields.names.count > 0)
-        map_name(runner, member.name);
+        map_member(runner, member.name, (struct mapped_member){member.value, score, true});
 }

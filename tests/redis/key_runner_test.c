@@ -423,7 +423,8 @@ static void a_read_decodes_one_block_and_a_transaction_encodes_once(void **state
     assert_in_range(runner.steps, 1, 100);
 }
 
-/* A walk over the names would add about 900 steps to each command. */
+/* A walk over the names would add about 900 steps to each command, and converting the scores
+ * of each binary search about 300. */
 static void a_transaction_finds_the_members_of_a_sorted_set_without_a_walk(void **state) {
     (void)state;
     for (uint32_t pass = 0; pass < 2; pass++) {
@@ -435,7 +436,7 @@ static void a_transaction_finds_the_members_of_a_sorted_set_without_a_walk(void 
         }
         assert_int_equal(run_update(UINT64_MAX), 0);
         assert_int_equal(key_runner_refusal(buffer_bytes(&answers)).size, 0);
-        assert_in_range(runner.steps / COLLECTION_FIELDS_MAX, 1, pass == 0 ? 1500 : 2400);
+        assert_in_range(runner.steps / COLLECTION_FIELDS_MAX, 1, pass == 0 ? 1100 : 2000);
     }
     assert_string_equal(ASK("ZCOUNT", "k", "2", "2"), ":4096\r\n");
 }
