@@ -96,7 +96,7 @@ struct scheduler {
     enum task_group running; /* GROUP_COUNT: none */
 
     struct bulk_rate bulk;
-    struct instant piece_due; /* A piece delays it by a second at most, however low the rate. */
+    struct instant piece_due; /* when the next piece of a repair may go */
     uint64_t rate;            /* of repairs with a limit, in bytes a second; 0: the least */
     bool has_sent;            /* a piece, in this slice */
     bool is_overdrawn;        /* `piece_due` makes up for more than a usual piece */
@@ -166,6 +166,10 @@ void scheduler_note_bulk(struct scheduler *scheduler, enum bulk_work work, uint6
 MUST_USE bool scheduler_delays_piece(struct scheduler *scheduler, struct task *task,
                                      enum task_group group);
 void scheduler_note_piece(struct scheduler *scheduler, uint64_t bytes);
+/* A peer is asked for a piece of so many bytes. */
+void scheduler_note_question(struct scheduler *scheduler, uint64_t bytes);
+/* Whether the task waits for a set rate. */
+bool scheduler_holds_back(const struct scheduler *scheduler, const struct task *task);
 /* An answer has had so many bytes. A set rate counts those beyond the piece of its question. */
 void scheduler_note_excess(struct scheduler *scheduler, uint64_t bytes);
 /* Whether large values have gone beyond a set rate, which has yet to make up for them. */

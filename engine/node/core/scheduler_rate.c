@@ -10,7 +10,7 @@
  * the machine is busy: a piece that comes late would have made a request late, too.
  *
  * A value cannot be split, so a large one overdraws the rate. All repairs of the node then pause
- * until the rate has made up for it. */
+ * until the rate has made up for it, however long that takes. */
 #include "engine/base/min_max.h"
 #include "engine/node/core/repair_rate.h"
 #include "engine/node/core/scheduler.h"
@@ -20,7 +20,6 @@ enum {
     CREDIT_MILLISECONDS = 20, /* of a piece's delay, which the next pause makes up for */
     PIECES_PER_SECOND = 1000, /* at most: larger pieces cost less for each byte */
     QUEUED_PIECES = 3,        /* beyond those that the way to the peer holds */
-    DEBT_SECONDS_MAX = 20,    /* well below the minute after which a silent session ends */
     WINDOWS_PER_SECOND = 4,   /* a peer is asked ahead for large values of so short a time */
     /* A batch of small values ends with the one that goes beyond a piece. */
     USUAL_BYTES_MAX = 2 * SCHEDULER_PIECE_BYTES,
@@ -89,8 +88,12 @@ bool scheduler_delays_piece(struct scheduler *scheduler, struct task *task, enum
 }
 
 static uint64_t pause_for(const struct scheduler *scheduler, uint64_t bytes) {
-    return min_u64(duration_of_bytes(bytes, rate_now(scheduler)).nanoseconds,
-                   duration_of_seconds(1).nanoseconds);
+    return duration_of_bytes(bytes, rate_now(scheduler)).nanoseconds;
+}
+
+/* An answer may have far less than was asked for, so a low rate pays for only a second ahead. */
+static uint64_t paid_ahead(const struct scheduler *scheduler, uint64_t bytes) {
+    return has_set_rate(scheduler) ? min_u64(bytes, max_u64(rate_now(scheduler), 1)) : bytes;
 }
 
 bool scheduler_is_overdrawn(const struct scheduler *scheduler) {
@@ -102,9 +105,7 @@ static void overdraw(struct scheduler *scheduler, uint64_t pause) {
     struct instant from = instant_before(scheduler->now, scheduler->piece_due)
                               ? scheduler->piece_due
                               : scheduler->now;
-    scheduler->piece_due =
-        instant_earlier(instant_after(from, (struct duration){pause}),
-                        instant_after(scheduler->now, duration_of_seconds(DEBT_SECONDS_MAX)));
+    scheduler->piece_due = instant_after(from, (struct duration){pause});
     scheduler->is_overdrawn = true;
 }
 
@@ -112,7 +113,7 @@ void scheduler_note_excess(struct scheduler *scheduler, uint64_t bytes) {
     if (!has_set_rate(scheduler))
         return;
     uint64_t pause = pause_for(scheduler, bytes);
-    uint64_t paid = pause_for(scheduler, SCHEDULER_PIECE_BYTES);
+    uint64_t paid = pause_for(scheduler, paid_ahead(scheduler, SCHEDULER_PIECE_BYTES));
     if (pause > paid)
         overdraw(scheduler, pause - paid);
 }
@@ -139,12 +140,21 @@ void scheduler_note_piece(struct scheduler *scheduler, uint64_t bytes) {
         overdraw(scheduler, pause);
         return;
     }
-    scheduler->is_overdrawn = bytes > USUAL_BYTES_MAX;
+    scheduler->is_overdrawn = bytes > paid_ahead(scheduler, USUAL_BYTES_MAX);
     struct instant was_due = instant_earlier(scheduler->piece_due, scheduler->now);
     uint64_t credit = min_u64(duration_between(was_due, scheduler->now).nanoseconds,
                               duration_of_milliseconds(CREDIT_MILLISECONDS).nanoseconds);
     scheduler->piece_due =
         instant_after(scheduler->now, (struct duration){pause - min_u64(pause, credit)});
+}
+
+void scheduler_note_question(struct scheduler *scheduler, uint64_t bytes) {
+    scheduler_note_piece(scheduler, paid_ahead(scheduler, bytes));
+}
+
+bool scheduler_holds_back(const struct scheduler *scheduler, const struct task *task) {
+    return has_set_rate(scheduler) && task_is_woken(task) &&
+           instant_before(scheduler->now, scheduler->piece_due);
 }
 
 uint64_t scheduler_piece(const struct scheduler *scheduler, uint64_t welcome) {

@@ -23,7 +23,7 @@ static void ask_for_page(struct node *node, uint32_t member, uint32_t flags,
     uint64_t piece = scheduler_piece(&node->scheduler, exchange->page_bytes);
     if (scheduler_is_paced(&node->scheduler, GROUP_STREAMING))
         exchange->page_bytes = piece;
-    scheduler_note_piece(&node->scheduler, piece);
+    scheduler_note_question(&node->scheduler, piece);
     buffer_put_varint(&payload, exchange->page_bytes);
     if ((flags & PEER_FLAG_MORE) == 0)
         tree_put_numbers(&payload, numbers, count);

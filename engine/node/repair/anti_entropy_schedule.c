@@ -83,11 +83,8 @@ void exchange_touch(struct node *node, uint32_t member) {
              (struct duration){EXCHANGE_PATIENCE * peer_greeting_time(node).nanoseconds});
 }
 
-/* The peer is not to blame for the wait behind the large values of other exchanges. */
 bool exchange_awaits_rate(struct node *node, uint32_t member) {
     struct exchange *exchange = exchange_at(node, member);
-    if (scheduler_is_overdrawn(&node->scheduler))
-        exchange_touch(node, member);
     return scheduler_delays_piece(&node->scheduler, &exchange->task, exchange_group(exchange));
 }
 

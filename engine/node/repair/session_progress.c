@@ -11,8 +11,10 @@ static bool is_long_ago(const struct node *node, struct instant at) {
 }
 
 static void report(struct node *node, struct tree_reply *reply) {
-    if (reply->phase == TREE_REPLY_IDLE || !is_long_ago(node, reply->silent_since) ||
-        !leaf_walk_take_progress(node, &reply->walk))
+    if (reply->phase == TREE_REPLY_IDLE || !is_long_ago(node, reply->silent_since))
+        return;
+    if (!leaf_walk_take_progress(node, &reply->walk) &&
+        !scheduler_holds_back(&node->scheduler, &reply->task))
         return;
     MARK(node, SESSION_PROGRESS_TOLD);
     reply->silent_since = node->now;
@@ -25,7 +27,9 @@ void session_progress_beat(struct node *node) {
     for (uint32_t member = 0; members_next(node, &member); member++) {
         struct exchange *exchange = exchange_at(node, member);
         bool walks = exchange->phase == EXCHANGE_SUMMING || exchange->phase == EXCHANGE_PUSHING;
-        if (walks && leaf_walk_take_progress(node, &exchange->walk))
+        bool awaits_rate =
+            exchange_has_set(exchange) && scheduler_holds_back(&node->scheduler, &exchange->task);
+        if ((walks && leaf_walk_take_progress(node, &exchange->walk)) || awaits_rate)
             exchange_touch(node, member);
         report(node, tree_reply_at(node, member));
     }

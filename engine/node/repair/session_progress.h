@@ -4,6 +4,7 @@
  * Reading large leaves from a slow disk can take longer than the initiator waits in silence. So
  * each side counts its reads, and the responder reports every few seconds that it has made more. A
  * disk that hangs makes none, and the session times out.
+ * A wait for `repair_rate` counts as progress.
  *
  *     session_progress_beat(node);       // with each heartbeat
  */

@@ -90,13 +90,17 @@ static void a_busy_machine_sends_a_quarter_and_recovers(void **state) {
     assert_true(bytes_in_a_second(&sender, true, (struct duration){0}) > RATE * 9 / 10);
 }
 
-static void the_lowest_rate_still_lets_a_piece_go_each_second(void **state) {
+static void a_rate_below_a_piece_holds_on_average(void **state) {
     (void)state;
+    enum { SECONDS = 80, LOW_RATE = SCHEDULER_PIECE_BYTES / 8 };
     struct sender sender;
     begin(&sender);
-    sender.scheduler.config.repair_rate = 1;
-    (void)bytes_in_a_second(&sender, true, (struct duration){0});
-    assert_int_equal(bytes_in_a_second(&sender, true, (struct duration){0}), SCHEDULER_PIECE_BYTES);
+    sender.scheduler.config.repair_rate = LOW_RATE;
+    uint64_t sent = 0;
+    struct instant end = instant_after(sender.now, duration_of_seconds(SECONDS));
+    while (instant_before(sender.now, end))
+        sent += bytes_in_a_second(&sender, false, (struct duration){0});
+    assert_in_range(sent, SECONDS * LOW_RATE, SECONDS * LOW_RATE + SCHEDULER_PIECE_BYTES);
 }
 
 static void no_limit_is_no_limit(void **state) {
@@ -144,7 +148,7 @@ int main(void) {
         cmocka_unit_test(they_begin_slowly),
         cmocka_unit_test(a_second_after_the_last_request_only_a_set_rate_holds),
         cmocka_unit_test(a_busy_machine_sends_a_quarter_and_recovers),
-        cmocka_unit_test(the_lowest_rate_still_lets_a_piece_go_each_second),
+        cmocka_unit_test(a_rate_below_a_piece_holds_on_average),
         cmocka_unit_test(no_limit_is_no_limit),
         cmocka_unit_test(the_automatic_rate_passes_any_default_unless_the_machine_is_busy),
         cmocka_unit_test(the_automatic_rate_keeps_few_bytes_on_a_short_link),

@@ -15,7 +15,7 @@ enum { KEYS = 3000, SECONDS_MAX = 600 };
 
 static void slow_repairs(struct node_config *config) {
     config->partition_count = 64;
-    config->repair_rate = 1; /* a piece a second */
+    config->repair_rate = SCHEDULER_PIECE_BYTES;
 }
 
 static struct small_cluster *create_full(void) {
@@ -119,6 +119,43 @@ static void a_rate_that_is_set_holds_for_large_values_from_many_senders(void **s
     refill_at_the_rate(6, 900000);
 }
 
+enum { LOW_RATE = 8 << 10 };
+
+static void lowest_repairs(struct node_config *config) {
+    config->partition_count = 64;
+    config->repair_rate = LOW_RATE;
+}
+
+/* The pause after each value outlasts the minute after which a silent session would end. */
+static void a_rate_below_the_size_of_a_value_holds_on_average(void **state) {
+    (void)state;
+    enum { VALUES = 12, VALUE_BYTES = 100 * LOW_RATE, NODES = 3 };
+    struct small_cluster_options options = {
+        .nodes = NODES, .n = 3, .r = 2, .w = 2, .configure = lowest_repairs};
+    struct small_cluster *cluster = small_cluster_create(&options);
+    small_cluster_start_all(cluster);
+    static char value[VALUE_BYTES + 1];
+    memset(value, 'v', VALUE_BYTES);
+    /* They share a partition, and so a session. */
+    for (uint32_t i = 0; i < VALUES; i++) {
+        char key[16];
+        snprintf(key, sizeof key, "{a}%u", i);
+        assert_string_equal(small_cluster_ask(cluster, 0, "SET", key, value, NULL), "+OK");
+    }
+    small_cluster_run(cluster, duration_of_seconds(2));
+    small_cluster_crash(cluster, 2, LOSE_DISK);
+    small_cluster_start(cluster, 2);
+    for (uint64_t held = 0, seconds = 10; held < VALUES; seconds += 10) {
+        small_cluster_run(cluster, duration_of_seconds(10));
+        held = told(cluster, "keys_held:");
+        assert_in_range(seconds, 1, VALUES * VALUE_BYTES / LOW_RATE * 3 / 2);
+        assert_in_range(held, 0, seconds * LOW_RATE / VALUE_BYTES + NODES);
+    }
+    for (uint32_t i = 0; i < NODES; i++)
+        assert_int_equal(small_cluster_node(cluster, i)->figures.tree_timeouts, 0);
+    small_cluster_destroy(cluster);
+}
+
 static bool gives_way(struct small_cluster *cluster, uint32_t index) {
     const struct node *node = small_cluster_node(cluster, index);
     return !scheduler_is_idle(&node->scheduler);
@@ -140,6 +177,7 @@ int main(void) {
         cmocka_unit_test(progress_follows_the_keys_and_foretells_the_end),
         cmocka_unit_test(a_rate_that_is_set_holds_without_clients),
         cmocka_unit_test(a_rate_that_is_set_holds_for_large_values_from_many_senders),
+        cmocka_unit_test(a_rate_below_the_size_of_a_value_holds_on_average),
         cmocka_unit_test(the_schedulers_of_all_replicas_give_way_until_requests_cease),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
