@@ -308,6 +308,9 @@
     X(READ_FROM_FORMER_REPLICA, "a former replica answers a read, and does not count")             \
     X(READ_DIGEST_AGREES, "a replica's digest spares sending its large object")                    \
     X(READ_DIGEST_DIFFERS, "a replica's digest differs, and its large object is fetched")          \
+    X(READ_ANSWERED_BY_OUTLINE, "a read that needs no value is answered without a large one")      \
+    X(READ_OUTLINES_DIFFER, "such a read finds that replicas differ, and asks for objects")        \
+    X(READ_FETCHES_AT_ONCE, "a large read asks one replica for the object, others for digests")    \
     X(READ_NEEDS_MORE_ROOM, "an object is larger than its read has reserved")                      \
     X(READ_HEDGED, "a read has no quorum within hedge_after")                                      \
     X(READ_UNAVAILABLE, "a read is refused, because too few replicas are reachable")               \

@@ -63,7 +63,8 @@ uint32_t peer_message_version(const struct peer_message *message) {
     /* Kinds are numbered in the order in which versions have added them. */
     bool is_new = message->kind >= PEER_CENSUS || tells_of_backlog(message) ||
                   lists_by_prefix(message) || asks_for_all(message) ||
-                  (message->kind == PEER_READ && (message->flags & PEER_FLAG_DIGEST) != 0);
+                  (message->kind == PEER_READ &&
+                   (message->flags & (PEER_FLAG_DIGEST | PEER_FLAG_OUTLINE)) != 0);
     uint32_t version = is_new ? PROTOCOL_DEFAULTS : PEER_PROTOCOL_OLDEST;
 #define AS_RAISE(tag, type, member, since)                                                         \
     if (IS_SET_##type(message->member) && (since) > version && !peer_tag_is_ignorable(tag))        \

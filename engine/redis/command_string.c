@@ -188,7 +188,8 @@ void command_show_done(const struct step_result *result, struct buffer *out) {
 }
 
 void command_show_length(const struct step_result *result, struct buffer *out) {
-    resp_put_integer(out, (int64_t)key_state_value(&result->before).size);
+    const struct key_state *state = &result->before;
+    resp_put_integer(out, (int64_t)(key_state_value(state).size + state->omitted));
 }
 
 void command_show_type(const struct step_result *result, struct buffer *out) {

@@ -19,7 +19,9 @@ faults:
   - {at: 2s, for: 500ms, kind: pause, nodes: n3}
   - {at: 4s, for: 500ms, kind: crash, nodes: n2}
 expect:
-  marks: [read_digest_agrees, read_digest_differs]
+  marks: [read_digest_agrees, read_digest_differs, read_fetches_at_once]
   figures:
     - {figure: stale_reads, at_most: 0}
     - {figure: bytes_between_datacentres, at_most: 80000000}
+    # Two round trips of 4 ms: one for the size, and one for the value.
+    - {figure: read_microseconds_p50, at_most: 11000}

@@ -93,9 +93,11 @@ static void become_update(struct node *node, struct request *request) {
     struct buffer key = {0}, steps = {0};
     buffer_append(&key, update.key);
     update_encode_time(node->wall, &steps);
-    update_encode_step(&(struct update_step){.verb = STEP_READ, .flags = STEP_SHOWS_VALUE}, &steps);
+    struct update_step step = operation_read_step(&update);
+    update_encode_step(&step, &steps);
     request_release(node, request);
     update.kind = OPERATION_UPDATE;
+    update.need = NEEDS_VALUE;
     update.key = buffer_bytes(&key);
     update.value = buffer_bytes(&steps);
     update.r = update.pr = QUORUM_DEFAULT;

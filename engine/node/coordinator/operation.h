@@ -64,6 +64,9 @@ struct delete_ending {
 
 struct partition_set;
 
+/* What the reply to a read shows of the key. */
+enum read_need { NEEDS_VALUE, NEEDS_LENGTH, NEEDS_STATE };
+
 /* Why a command has waited in vain. MEMBER_NONE stands for the replicas of its key. */
 struct busy_cause {
     enum { BUSY_NOT, BUSY_OVERLOADED, BUSY_SILENT, BUSY_MEMORY, BUSY_STOPPING } kind;
@@ -83,6 +86,8 @@ struct operation {
     struct instant heard;                 /* when the bytes that ask for it were read */
     uint8_t r, w, dw, pr, pw;             /* or QUORUM_DEFAULT */
     uint64_t room;                        /* of a read or update: bytes that the object may have */
+    enum read_need need;                  /* of a get */
+    uint32_t source; /* of a get with room: 1 + the member that told the object's size; 0: none */
     uint64_t cursor;                      /* of a scan; 0 begins. Of a checkpoint: its number */
     const struct partition_set *partitions; /* of a count */
     uint32_t count;                       /* of a scan: about how many keys */
@@ -125,6 +130,7 @@ struct operation_result {
     const char *reason; /* one sentence for people when status is not OPERATION_OK */
     const struct object
         *object; /* of get and local: merged siblings, never null when OK (may be empty) */
+    uint32_t omitted; /* of a get that needs no value: `object` is an outline without these bytes */
     const struct version_vector
         *context; /* of a causal put or delete: covers it and what it superseded */
     /* Of an update. Also of a get, in place of `object`, if the key is linearizable. */
@@ -166,6 +172,12 @@ static inline struct operation operation_as_update(const struct operation *write
     update.kind = OPERATION_UPDATE;
     update.value = buffer_bytes(steps);
     return update;
+}
+
+/* The step that does what a get does. */
+static inline struct update_step operation_read_step(const struct operation *get) {
+    return (struct update_step){.verb = STEP_READ,
+                                .flags = get->need == NEEDS_STATE ? 0 : STEP_SHOWS_VALUE};
 }
 
 /* --- for those that carry operations out */

@@ -180,7 +180,8 @@ static void repair_slot(struct node *node, struct request *request, struct round
 }
 
 void read_repair_send(struct node *node, struct request *request, bool tracked) {
-    for (uint32_t i = 0; i < request->round.quorum.n; i++) {
+    /* An outline must never be stored, and all replicas that have answered have its object. */
+    for (uint32_t i = 0; i < request->round.quorum.n && request->read.omitted == 0; i++) {
         struct round_slot *slot = &request->round.slots[i];
         bool is_wanted = slot->state == SLOT_ANSWERED || (tracked && slot->read.is_filling);
         if (is_wanted && quorum_round_is_stale(&request->round, slot))

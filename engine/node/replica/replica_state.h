@@ -9,7 +9,7 @@
 /* A job that waits for a block or for room. */
 struct replica_job {
     uint64_t number;
-    bool in_use, is_write, any_size, wants_digest, verifies;
+    bool in_use, is_write, any_size, wants_digest, wants_outline, verifies;
     struct buffer key, object;
     uint64_t target;
     struct dot dot;

@@ -156,6 +156,8 @@ static void submit_one(struct session *session, uint64_t sequence, struct gather
         operation.value = words[1];
     else if (operation.kind == OPERATION_GET)
         gather->parts[index].siblings = node_keyspace_of(session->node, words[0])->siblings;
+    if (operation.kind == OPERATION_GET && slot->command->put != command_put_values)
+        operation.need = NEEDS_STATE;
     if (operation.kind != OPERATION_GET) {
         uint8_t copies = command_copies_of_write(session, words[0]);
         gather->copies = copies < gather->copies ? copies : gather->copies;

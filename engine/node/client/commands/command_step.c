@@ -70,6 +70,9 @@ void command_step(struct session *session, const struct call *call) {
         if (node_keyspace_of(session->node, call->words[1])->siblings == KEYSPACE_ERROR)
             slot->detail = SIBLINGS_ARE_ERRORS;
         struct operation get = session_operation(OPERATION_GET, call->words[1]);
+        get.need = !update_step_needs_value(&slot->parsed.step) ? NEEDS_STATE
+                   : call->command->show == command_show_length ? NEEDS_LENGTH
+                                                                : NEEDS_VALUE;
         session_submit(session, call->sequence, 0, &get);
     }
 }

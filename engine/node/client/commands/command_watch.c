@@ -39,6 +39,7 @@ void command_watch(struct session *session, const struct call *call) {
     watch->is_set = true;
     watch->sequence = call->sequence;
     struct operation get = session_operation(OPERATION_GET, call->words[1]);
+    get.need = NEEDS_STATE;
     session_submit(session, call->sequence, 0, &get);
 }
 

@@ -1,6 +1,11 @@
 #include "engine/node/client/session/key_plan.h"
 
+#include "engine/base/min_max.h"
 #include "engine/node/client/session/session.h"
+
+/* An update whose answers lack room runs twice. So it has room for a number from each step, which
+ * is far less than transaction_room() claims for a command. */
+enum { ANSWER_BYTES = 16 };
 
 void key_plan_deinit(struct key_plan *plan) {
     buffer_deinit(&plan->update);
@@ -20,6 +25,7 @@ void key_plan_add(struct key_plan *plan, const struct update_step *step) {
     if (plan->update.size == 0)
         update_encode_time(plan->now, &plan->update);
     update_encode_step(step, &plan->update);
+    plan->step_count++;
 }
 
 void key_plan_submit(struct session *session, const struct key_plan *plan, uint64_t sequence,
@@ -33,6 +39,10 @@ void key_plan_submit(struct session *session, const struct key_plan *plan, uint6
     } else if (plan->writes) {
         operation.kind = OPERATION_UPDATE;
         operation.value = buffer_bytes(&plan->update);
+        if (plan->has_calls)
+            operation.room = max_u64(operation.room, (uint64_t)plan->step_count * ANSWER_BYTES);
+    } else if (!plan->shows_value && !plan->has_calls) {
+        operation.need = NEEDS_STATE;
     }
     session_submit(session, sequence, index, &operation);
 }
@@ -41,9 +51,12 @@ struct key_state key_plan_state(const struct session *session,
                                 const struct operation_result *result, bool siblings_are_errors) {
     if (result->before != NULL)
         return *result->before;
-    if (result->object != NULL)
-        return key_state_of(result->object, node_wall(session->node), siblings_are_errors);
-    return (struct key_state){.exists = result->existed};
+    if (result->object == NULL)
+        return (struct key_state){.exists = result->existed};
+    struct key_state state =
+        key_state_of(result->object, node_wall(session->node), siblings_are_errors);
+    state.omitted = state.borrowed.size > 0 ? result->omitted : 0;
+    return state;
 }
 
 void key_plan_answer(struct session *session, struct bytes update, struct key_state state,

@@ -29,6 +29,7 @@ struct key_plan {
     bool has_calls;            /* set before the first step is added */
     struct update_run outcome; /* The result of the steps, if the plan is a blind write. */
     struct buffer update;      /* The encoded steps, if the plan is no blind write. */
+    uint32_t step_count;       /* in `update` */
 };
 
 static inline struct key_plan key_plan_of(struct bytes key, struct wall_time now) {
