@@ -343,6 +343,9 @@
     X(CUTOFF_WITHOUT_MEMBER, "a flush takes its timestamp without the clock of some member")       \
     X(LISTED_KEY_SPARED, "a flush passes over a key that was written after it began")              \
     X(DELETE_SPARES_KEY, "the delete of a flush finds the key written since its listing")          \
+    X(PAGE_DELETED, "all replicas have stored the deletes of a page of keys")                      \
+    X(PAGE_FORWARDED, "a flush leaves a page of keys to one of their replicas")                    \
+    X(PAGE_FAILED, "a flush deletes the keys of a failed page one by one")                         \
     X(LISTING_HAS_GAP, "a flush will fail, because a loss or a hint may hide keys from it")        \
     X(LISTING_UNAVAILABLE, "a listing fails, because too few replicas in sync have answered")      \
     X(LISTING_WITHOUT_SLOW_REPLICA, "a listing ends although a replica has not answered")          \

@@ -79,6 +79,8 @@ enum speaker { ASKS = 1, ANSWERS = 2, EITHER = ASKS | ANSWERS };
     X(CENSUS, ASKS, "census", MAP | PAYLOAD)                                                       \
     X(CENSUS_REPLY, ANSWERS, "census reply", STATUS | PAYLOAD)                                     \
     X(CLOCK, ASKS, "clock", MAP)                                                                   \
-    X(CLOCK_REPLY, ANSWERS, "clock reply", AT | PAYLOAD)
+    X(CLOCK_REPLY, ANSWERS, "clock reply", AT | PAYLOAD)                                           \
+    X(DELETE_PAGE, ASKS, "delete page", AT | MAP | PAYLOAD)                                        \
+    X(WRITE_PAGE, ASKS, "write page", FLAGS | MAP | PAYLOAD)
 
 #endif

@@ -1,6 +1,7 @@
 #include "engine/node/dispatch/dispatch.h"
 
 #include "engine/node/coordinator/coordinator.h"
+#include "engine/node/coordinator/delete_page.h"
 #include "engine/node/core/core.h"
 #include "engine/node/listing/listing.h"
 
@@ -32,6 +33,8 @@ void dispatch_wake(struct node *node, uint64_t number) {
 static void expire(struct node *node, struct request *request) {
     if (request->kind == REQUEST_LISTING)
         listing_expire(node, request);
+    else if (request->kind == REQUEST_PAGE)
+        delete_page_expire(node, request);
     else
         coordinator_expire(node, request);
 }
@@ -39,7 +42,9 @@ static void expire(struct node *node, struct request *request) {
 void dispatch_on_timer(struct node *node, uint64_t number) {
     struct request *request = request_find(node, number);
     CHECK(request != NULL);
-    if (request->kind != REQUEST_LISTING)
+    if (request->kind == REQUEST_PAGE)
+        delete_page_on_timer(node, request);
+    else if (request->kind != REQUEST_LISTING)
         coordinator_on_timer(node, request);
     else if (instant_reached(node->now, request->expires))
         listing_expire(node, request);
@@ -65,6 +70,10 @@ void dispatch_fail_all(struct node *node) {
             continue;
         if (request->phase == REQUEST_PROPOSING) {
             proposal_end(node, request);
+            continue;
+        }
+        if (request->kind == REQUEST_PAGE) {
+            delete_page_expire(node, request);
             continue;
         }
         if (request->phase != REQUEST_ANSWERED)

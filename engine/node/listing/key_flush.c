@@ -5,6 +5,7 @@
 #include "engine/base/text.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
+#include "engine/node/listing/flush_pages.h"
 #include "engine/node/listing/key_page.h"
 #include "engine/node/listing/listing.h"
 #include "engine/node/peers/peers.h"
@@ -17,6 +18,7 @@ enum {
     UNDER_WAY_MAX = 512,  /* deletes, which share their syncs */
     REQUESTS_DIVISOR = 4, /* a flush alone must not overload a node that allows few requests */
     TRIES_MAX = 4,
+    LISTS_KEY_BY_KEY = 16,  /* follow a page of deletes that has failed */
     CLOCK_WAIT_DIVISOR = 8, /* of request_timeout */
     CLOCK_WAITS_MAX = 4,
     ABANDONED_MAX = 16, /* a client that times out sends its flush again and again */
@@ -36,6 +38,8 @@ struct key_flush {
     struct page_start page, next_page;
     struct flush_cutoff cutoff;
     enum { AWAITS_CLOCKS, PAGE_UNLISTED, PAGE_LISTED, PAGE_IS_LAST } state;
+    struct flush_pages whole; /* These are deleted first, and what fails joins `keys`. */
+    uint32_t lists_key_by_key;
     struct buffer keys; /* of the page: struct flushed_key, encoded */
     struct reader unsent;
     struct buffer failed; /* These keys are left for the next try. */
@@ -56,6 +60,7 @@ static struct key_flush **find(struct node *node, uint64_t tag) {
 
 static void destroy(struct key_flush *flush) {
     flush_cutoff_deinit(&flush->cutoff);
+    flush_pages_clear(&flush->whole);
     buffer_deinit(&flush->patterns);
     buffer_deinit(&flush->page.key);
     buffer_deinit(&flush->next_page.key);
@@ -170,6 +175,10 @@ static void keep_reason(struct key_flush *flush, const char *reason) {
     text_append(&flush->reason, reason != NULL ? reason : "");
 }
 
+static uint32_t most_under_way(const struct node *node) {
+    return min_u32(UNDER_WAY_MAX, node->config.requests_max / REQUESTS_DIVISOR + 1);
+}
+
 /* A later timestamp that proves nothing becomes the key's own cutoff. */
 static void take_key(struct node *node, struct key_flush *flush, struct bytes key,
                      struct timestamp written) {
@@ -178,8 +187,10 @@ static void take_key(struct node *node, struct key_flush *flush, struct bytes ke
         node->figures.flush_keys_spared++;
         return;
     }
-    put_flushed(&flush->keys,
-                (struct flushed_key){key, timestamp_later(flush->cutoff.at, written)});
+    struct page_entry entry = {.key = key, .cutoff = timestamp_later(flush->cutoff.at, written)};
+    if (flush->cutoff.at.value == 0 || flush->lists_key_by_key > 0 || node->close_began ||
+        !flush_pages_add(node, &flush->whole, &entry, most_under_way(node)))
+        put_flushed(&flush->keys, (struct flushed_key){key, entry.cutoff});
 }
 
 /* An expired key is deleted too, because a node with a slower clock still shows it. */
@@ -200,7 +211,7 @@ static void take_page(struct node *node, struct key_flush *flush, const struct k
         flush->leaves_keys = true;
         keep_reason(flush, page->gap);
     }
-    flush->unsent = reader_of(buffer_bytes(&flush->keys));
+    flush->lists_key_by_key -= flush->lists_key_by_key > 0;
     flush->state = page->is_last ? PAGE_IS_LAST : PAGE_LISTED;
     flush->next_page.position = page->next_position;
     buffer_clear(&flush->next_page.key);
@@ -223,7 +234,7 @@ static void prefetch_unsent(struct node *node, struct key_flush *flush) {
 }
 
 static void delete_keys(struct node *node, struct key_flush *flush) {
-    uint32_t most = min_u32(UNDER_WAY_MAX, node->config.requests_max / REQUESTS_DIVISOR + 1);
+    uint32_t most = most_under_way(node);
     flush->is_submitting = true;
     while (flush->unsent.left > 0 && flush->under_way < most) {
         if (flush->prefetched == 0)
@@ -240,6 +251,47 @@ static void delete_keys(struct node *node, struct key_flush *flush) {
             coordinator_put(node, &part);
     }
     flush->is_submitting = false;
+}
+
+static void leave_to_single_deletes(struct key_flush *flush, const struct flush_page *page) {
+    struct page_reader entries = page_reader_of(buffer_bytes(&page->entries), false);
+    for (struct page_entry entry; page_reader_next(NULL, &entries, &entry);)
+        put_flushed(&flush->keys, (struct flushed_key){entry.key, entry.cutoff});
+    page_reader_deinit(&entries);
+}
+
+/* The lower half of a page's tag is its index. */
+static void delete_pages(struct node *node, struct key_flush *flush) {
+    flush->is_submitting = true;
+    for (uint32_t i = 0; i < flush->whole.count; i++) {
+        const struct flush_page *page = &flush->whole.items[i];
+        struct page_reader entries = page_reader_of(buffer_bytes(&page->entries), false);
+        struct page_entry first;
+        if (page->count > 1 && page_reader_next(NULL, &entries, &first)) {
+            struct operation part = part_of(node, flush, OPERATION_DELETE, first.key);
+            part.value = buffer_bytes(&page->entries);
+            part.tag += i;
+            delete_page_begin(node, &part, &page->route);
+        } else {
+            leave_to_single_deletes(flush, page);
+        }
+        page_reader_deinit(&entries);
+    }
+    flush->is_submitting = false;
+}
+
+static void take_whole(struct node *node, struct key_flush *flush, uint64_t tag,
+                       enum operation_status status) {
+    CHECK((uint32_t)tag < flush->whole.count);
+    const struct flush_page *page = &flush->whole.items[(uint32_t)tag];
+    flush->may_have_written |= status == OPERATION_OK || status == OPERATION_IN_DOUBT;
+    if (status == OPERATION_OK) {
+        flush->deleted += page->count;
+        return;
+    }
+    MARK(node, PAGE_FAILED);
+    flush->lists_key_by_key = LISTS_KEY_BY_KEY;
+    leave_to_single_deletes(flush, page);
 }
 
 /* A flush that has changed nothing fails at once, and leaves the retry to its client. */
@@ -306,14 +358,24 @@ void key_flush_take(struct node *node, uint64_t tag, const struct operation_resu
     struct key_flush *flush = *find(node, tag);
     CHECK(flush != NULL && flush->under_way > 0 && result->status != OPERATION_LARGE);
     flush->under_way--;
-    if (result->status != OPERATION_OK)
-        take_failure(node, flush, tag, result->status, result->reason);
-    else if (flush->state == PAGE_UNLISTED)
+    bool is_listed = flush->state == PAGE_UNLISTED && result->status == OPERATION_OK;
+    bool deletes_pages = is_listed || flush->whole.count > 0;
+    if (is_listed) {
         take_page(node, flush, result->page);
-    else
+        delete_pages(node, flush);
+    } else if (deletes_pages) {
+        take_whole(node, flush, tag, result->status);
+    } else if (result->status != OPERATION_OK) {
+        take_failure(node, flush, tag, result->status, result->reason);
+    } else {
         take_deleted(node, flush, tag, result->before);
-    if (flush->is_submitting)
+    }
+    if (flush->is_submitting || (deletes_pages && flush->under_way > 0))
         return;
+    if (deletes_pages) {
+        flush_pages_clear(&flush->whole);
+        flush->unsent = reader_of(buffer_bytes(&flush->keys));
+    }
     delete_keys(node, flush);
     if (flush->under_way == 0)
         end_page(node, flush);

@@ -1,7 +1,8 @@
 /* key_flush: deletes all keys of some databases, page by page, for FLUSHDB and FLUSHALL.
  *
  * It deletes what is older than its cutoff (flush_cutoff.h). The listing passes over newer keys,
- * and the replica that mints a delete looks again.
+ * and the replica that mints a delete looks again. Keys with the same replicas are deleted together
+ * (flush_pages.h), and the others one by one.
  *
  * The node owns a flush, so it goes on when its client leaves. Whatever fails is tried again
  * after a pause. Keys that keep failing are left behind, and a page that cannot be listed ends it.

@@ -1,5 +1,5 @@
 /* A flush deletes exactly what is older than itself, and fails if some of that may come back. */
-#include "engine/node/coordinator/operation.h"
+#include "engine/node/coordinator/coordinator.h"
 #include "engine/node/core/core.h"
 #include "tests/node/support/whole/small_cluster.h"
 
@@ -270,6 +270,60 @@ static void a_flush_fails_while_only_a_hint_and_an_absent_replica_have_a_write(v
     small_cluster_destroy(cluster);
 }
 
+enum { MANY_KEYS = 400 };
+
+static void write_many_keys(void) {
+    for (uint32_t i = 0; i < MANY_KEYS; i++) {
+        char key[NAME_SIZE];
+        (void)snprintf(key, sizeof key, "key:%u", i);
+        assert_string_equal(ASK(i % node_count, "SET", key, "old"), "+OK");
+    }
+}
+
+static void note_most_requests(void *context, struct node *node) {
+    uint32_t *most = context, requests = node->coordinator->requests.under_way;
+    *most = requests > *most ? requests : *most;
+}
+
+/* Four nodes make four sets of three replicas, and one of them lacks the flush's node. */
+static void keys_with_the_same_replicas_are_deleted_in_one_request(void **state) {
+    (void)state;
+    uint32_t most = 0;
+    start(4, SLOPPY);
+    write_many_keys();
+    small_cluster_watch(cluster, note_most_requests, &most);
+    assert_string_equal(ASK(0, "FLUSHDB"), "+OK");
+    assert_in_range(most, 1, 10);
+    for (uint32_t node = 0; node < node_count; node++)
+        small_cluster_crash(cluster, node, LOSE_UNSYNCED);
+    small_cluster_start_all(cluster);
+    for (uint32_t node = 0; node < node_count; node++)
+        assert_string_equal(ASK(node, "DBSIZE", "HELD"), ":0");
+    small_cluster_destroy(cluster);
+}
+
+static void a_page_that_one_replica_does_not_sync_is_deleted_key_by_key(void **state) {
+    (void)state;
+    start(3, SLOPPY);
+    write_many_keys();
+    small_cluster_hold_syncs(cluster, 1, true);
+    assert_string_equal(ASK(0, "FLUSHDB"), "+OK");
+    assert_string_equal(ASK(2, "DBSIZE"), ":0");
+    small_cluster_destroy(cluster);
+}
+
+static void a_page_that_too_few_replicas_sync_leaves_the_flush_in_doubt(void **state) {
+    (void)state;
+    start(3, SLOPPY);
+    write_many_keys();
+    small_cluster_hold_syncs(cluster, 1, true);
+    small_cluster_hold_syncs(cluster, 2, true);
+    small_cluster_send(cluster, 0, "FLUSHDB", NULL);
+    run_seconds(60);
+    assert_memory_equal(small_cluster_reply(cluster, 0), "-INDOUBT", sizeof "-INDOUBT" - 1);
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_write_at_any_moment_of_a_flush_survives_it),
@@ -280,6 +334,9 @@ int main(void) {
         cmocka_unit_test(the_clock_of_a_member_that_is_no_replica_is_raised_too),
         cmocka_unit_test(a_flush_fails_while_lost_disks_may_bring_keys_back),
         cmocka_unit_test(a_flush_fails_while_only_a_hint_and_an_absent_replica_have_a_write),
+        cmocka_unit_test(keys_with_the_same_replicas_are_deleted_in_one_request),
+        cmocka_unit_test(a_page_that_one_replica_does_not_sync_is_deleted_key_by_key),
+        cmocka_unit_test(a_page_that_too_few_replicas_sync_leaves_the_flush_in_doubt),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

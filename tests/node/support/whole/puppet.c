@@ -44,6 +44,8 @@ static const uint8_t ANSWERS[PEER_KIND_COUNT] = {
     [PEER_LIST] = PEER_LIST_REPLY,
     [PEER_CENSUS] = PEER_CENSUS_REPLY,
     [PEER_CLOCK] = PEER_CLOCK_REPLY,
+    [PEER_DELETE_PAGE] = PEER_PUT_REPLY,
+    [PEER_WRITE_PAGE] = PEER_WRITE_REPLY,
 };
 
 /* What a node that holds nothing would answer. False when nothing is to be said. */
