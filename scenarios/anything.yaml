@@ -249,6 +249,7 @@ clients:
           ttl: {one_of: [~, 1ms..100ms, 50ms..2s, 1s..8s, 1h..9000h], weights: [2, 1, 3, 2, 1]}
           ttl_form: {one_of: [~, any, {one_of: [ex, pxat, psetex]}], weights: [3, 2, 1]}
           expire_if: {one_of: [~, any]}
+          pipelined: {one_of: [~, true], weights: [4, 1]}
           mix:
             one_of:
               - {incr: 6, decr: {between: 0..2}, get: 2}

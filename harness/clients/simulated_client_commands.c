@@ -62,12 +62,41 @@ static void put_keyless(struct client *client, const char *name) {
     client->replies_due++;
 }
 
+/* The first goes alone, and the second shares its update with the client's command if both take a
+ * ballot, or neither does. They change nothing, because nobody writes the value that they expect, or
+ * a deadline as late as theirs. */
+static void put_idle_writes(struct client *client, bool is_conditional) {
+    enum { IDLE_WRITES = 2 };
+    bool has_ballots = client->history->keys[client->key].has_ballots;
+    buffer_clear(&client->scratch);
+    history_full_key(client->history, client->key, &client->scratch);
+    if (has_ballots &&
+        !scenario_is_always_linearizable(client->history->scenario, buffer_bytes(&client->scratch)))
+        return;
+    buffer_clear(&client->scratch);
+    (void)history_key_name(client->history, client->key, &client->scratch);
+    struct bytes key = buffer_bytes(&client->scratch);
+    struct bytes compares[] = {bytes_of_text("DELIFEQ"), key, bytes_of_text("none")};
+    struct bytes dates[] = {bytes_of_text("PEXPIREAT"), key, bytes_of_text("9000000000000000000"),
+                            bytes_of_text("XX"), bytes_of_text("LT")};
+    for (uint32_t i = 0; i < IDLE_WRITES; i++) {
+        if (has_ballots || is_conditional)
+            reply_put_command(&client->command, compares, sizeof compares / sizeof compares[0]);
+        else
+            reply_put_command(&client->command, dates, sizeof dates / sizeof dates[0]);
+    }
+    client->links[client->node].replies_to_skip = IDLE_WRITES;
+}
+
 void client_spell_read(struct client *client) {
     const char *name = client->action == ACTION_PTTL ? ttl_spelling_of(client->read.ttl_form)->ask
                        : client->read.one_winner     ? "GET"
                                                      : "DGET";
     buffer_clear(&client->command);
     client->replies_due = 0;
+    if (client->group->is_pipelined &&
+        (client->action == ACTION_GET || client->action == ACTION_PTTL))
+        put_idle_writes(client, false);
     if (client->action == ACTION_WATCH) {
         struct command watch = begin_command(client, "WATCH", client->key);
         end_command(&watch);
@@ -220,29 +249,11 @@ static void put_write(struct client *client, uint32_t id) {
     }
 }
 
-/* The first goes alone, and the second shares its update with the client's write. They change
- * nothing, because nobody writes the value that they expect. */
-static void put_idle_writes(struct client *client) {
-    enum { IDLE_WRITES = 2 };
-    buffer_clear(&client->scratch);
-    history_full_key(client->history, client->key, &client->scratch);
-    if (client->history->keys[client->key].has_ballots &&
-        !scenario_is_always_linearizable(client->history->scenario, buffer_bytes(&client->scratch)))
-        return;
-    buffer_clear(&client->scratch);
-    (void)history_key_name(client->history, client->key, &client->scratch);
-    struct bytes words[] = {bytes_of_text("DELIFEQ"), buffer_bytes(&client->scratch),
-                            bytes_of_text("none")};
-    for (uint32_t i = 0; i < IDLE_WRITES; i++)
-        reply_put_command(&client->command, words, sizeof words / sizeof words[0]);
-    client->links[client->node].replies_to_skip = IDLE_WRITES;
-}
-
 void client_spell_write(struct client *client) {
     client->replies_due = 0;
     buffer_clear(&client->command);
     if (client->group->is_pipelined)
-        put_idle_writes(client);
+        put_idle_writes(client, action_is(client->action, ACTION_CONDITIONAL));
     if (client_is_in_transaction(client))
         put_keyless(client, "MULTI");
     put_write(client, client->write);
