@@ -264,6 +264,7 @@
     X(PROPOSAL_AMENDS, "a script changes a counter in place, beside other increments")             \
     X(PROPOSAL_SHARED, "several commands share one round of consensus")                            \
     X(PIPELINED_WRITES_MERGED, "pipelined writes of one key become one update")                    \
+    X(PIPELINED_READ_SHARES, "a pipelined read is answered by the round of another command")       \
     X(PROPOSAL_REPLANNED, "a key gets other replicas while its proposal is sent out")              \
     X(PROPOSAL_CHOSEN, "a majority has accepted a proposal, and no client knows it yet")           \
     X(PROPOSAL_OUTBID, "a stored proposal meets greater promises, and its owner prepares again")   \

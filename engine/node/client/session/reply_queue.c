@@ -103,6 +103,18 @@ bool reply_queue_find_conflict(const struct reply_queue *queue, const struct foo
     return false;
 }
 
+/* Reads that are in no chain run side by side, so the newest need not end last. */
+bool reply_queue_find_last(const struct reply_queue *queue, const struct footprint *footprint,
+                           uint64_t *sequence) {
+    struct footprint write = {.writes = true, .count = 1, .hashes = {footprint->hashes[0]}};
+    if (!reply_queue_find_conflict(queue, &write, sequence))
+        return false;
+    const struct reply_slot *last = reply_queue_slot(queue, *sequence);
+    bool is_alone = *counter_of(queue, write.hashes[0]) == 1 && queue->wide_running == 0;
+    return footprint_has_one_key(&last->footprint) &&
+           (last->footprint.writes || last->chain.behind != 0 || is_alone);
+}
+
 struct reply_slot *reply_queue_open(struct reply_queue *queue, const struct command *command,
                                     const struct footprint *footprint, uint64_t *sequence) {
     CHECK(!reply_queue_is_full(queue));

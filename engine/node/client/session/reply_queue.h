@@ -47,6 +47,10 @@ struct footprint {
     uint64_t hashes[REPLY_KEYS_MAX];
 };
 
+static inline bool footprint_has_one_key(const struct footprint *footprint) {
+    return footprint->count == 1 && !footprint->every_key;
+}
+
 struct gather;
 struct transaction;
 
@@ -123,6 +127,10 @@ static inline bool reply_queue_is_done(const struct reply_queue *queue, uint64_t
 /* The newest command under way that a command with this footprint has to wait for. */
 bool reply_queue_find_conflict(const struct reply_queue *queue, const struct footprint *footprint,
                                uint64_t *sequence);
+/* For a footprint of one key: the newest command under way on that key. False unless that one has
+ * no other key, and ends after all the earlier ones. */
+bool reply_queue_find_last(const struct reply_queue *queue, const struct footprint *footprint,
+                           uint64_t *sequence);
 /* Slots may move: pointers to others are stale afterwards. The queue is not full. */
 struct reply_slot *reply_queue_open(struct reply_queue *queue, const struct command *command,
                                     const struct footprint *footprint, uint64_t *sequence);

@@ -73,9 +73,14 @@ size_t node_prefetch_requests(struct node *node, uint8_t database, struct bytes 
     return seen;
 }
 
-void node_count_merged_writes(struct node *node, uint32_t count) {
-    MARK(node, PIPELINED_WRITES_MERGED);
-    node->figures.consensus_writes_merged += count;
+uint64_t node_request_milliseconds(const struct node *node) {
+    return node->config.request_timeout.nanoseconds / duration_of_milliseconds(1).nanoseconds;
+}
+
+void node_count_sharers(struct node *node, uint32_t writes, uint32_t reads) {
+    MARK_IF(node, writes > 1, PIPELINED_WRITES_MERGED);
+    MARK_IF(node, reads > 0, PIPELINED_READ_SHARES);
+    node->figures.consensus_writes_merged += writes > 1 ? writes : 0;
 }
 
 void node_count_memory_refusal(struct node *node) {

@@ -29,7 +29,8 @@ void node_count_memory_refusal(struct node *node);
 /* Prefetches the keys of the first requests in a pipeline, and returns how many bytes those are. */
 size_t node_prefetch_requests(struct node *node, uint8_t database, struct bytes input);
 /* Counts pipelined writes that have become one update. */
-void node_count_merged_writes(struct node *node, uint32_t count);
+uint64_t node_request_milliseconds(const struct node *node);
+void node_count_sharers(struct node *node, uint32_t writes, uint32_t reads);
 /* The client at this address has sent more ahead than this setting allows: says so in the log. */
 void node_tell_of_long_pipeline(struct node *node, struct bytes remote, const char *setting);
 /* Where sessions count their commands. */
