@@ -60,6 +60,28 @@ void history_append_terms(const struct history *history, uint32_t id, struct buf
 
 /* --- deadlines -------------------------------------------------------------------------------- */
 
+static bool tells(const struct history *history, const struct read_record *read,
+                  struct wall_range deadline, int64_t told, struct instant now) {
+    struct wall_range range = updates_told_of(history, read, deadline, now);
+    return range.least <= (uint64_t)told && (uint64_t)told <= range.most;
+}
+
+/* A read that shares a round sees the commands before it, of which only the net effect is stored.
+ * `id` begins a chain of writes. */
+static bool may_tell_of_round(const struct history *history, const struct read_record *read,
+                              uint32_t id, int64_t told, struct instant now) {
+    for (; id != 0; id = history->writes[id].previous) {
+        const struct write_record *write = &history->writes[id];
+        bool has_ended = write->outcome == WRITE_ACKNOWLEDGED && write->completed < read->begun;
+        if (write->ttl == 0 || write->outcome == WRITE_NOT_WRITTEN || has_ended)
+            continue;
+        struct wall_range deadline = updates_deadline_of(history, write, now.nanoseconds);
+        if (deadline.least <= deadline.most && tells(history, read, deadline, told, now))
+            return true;
+    }
+    return false;
+}
+
 void oracle_check_told(struct history *history, const struct read_record *read, int64_t told,
                        struct instant now) {
     if (history->updates == NULL || !truth_follows_stores(&history->truth) || told < 0)
@@ -67,11 +89,13 @@ void oracle_check_told(struct history *history, const struct read_record *read, 
     const struct key_generations *of_key = &history->updates->generations.keys[read->key];
     for (uint32_t i = of_key->deadlines.count; i-- > 0;) {
         uint64_t deadline = of_key->deadlines.items[i];
-        struct wall_range range =
-            updates_told_of(history, read, (struct wall_range){deadline, deadline}, now);
-        if (range.least <= (uint64_t)told && (uint64_t)told <= range.most)
+        if (tells(history, read, (struct wall_range){deadline, deadline}, told, now))
             return;
     }
+    if (history->keys[read->key].has_ballots &&
+        (may_tell_of_round(history, read, history->keys[read->key].last_write, told, now) ||
+         may_tell_of_round(history, read, history->keys[read->key].last_update, told, now)))
+        return;
     struct buffer key = {0};
     history_key_text(history, read->key, &key);
     history_fail(history, VIOLATION(ORACLE_DEADLINES, now, .key = named(read->key)),
