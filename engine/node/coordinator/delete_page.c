@@ -41,7 +41,7 @@ static const struct quorum *find_route(struct node *node, struct bytes key,
                                        struct page_route *route) {
     struct operation operation = delete_of(key);
     const struct quorum *quorum = NULL;
-    if (node->moving.phase != MOVING_NOT ||
+    if (!cluster_allows(node, PROTOCOL_DEFAULTS) || node->moving.phase != MOVING_NOT ||
         coordinator_plan(node, &operation, &quorum).status != OPERATION_OK ||
         keyspace_is_ever_linearizable(quorum->keyspace) || quorum_queries_first(quorum) ||
         quorum->left_out != 0 || quorum->n > NODE_REPLICAS_MAX ||
@@ -62,7 +62,7 @@ static const struct quorum *find_route(struct node *node, struct bytes key,
 
 /* Without credit, single deletes can spare a replica that is behind. */
 bool delete_page_route(struct node *node, struct bytes key, struct page_route *route) {
-    return cluster_allows(node, PROTOCOL_DEFAULTS) && find_route(node, key, route) != NULL &&
+    return find_route(node, key, route) != NULL &&
            admission_gate(node, key, ADMISSION_WRITE, (struct admission_turn){0}) == NULL;
 }
 

@@ -45,7 +45,7 @@ static void a_read_waits_for_an_earlier_write_of_its_key(void **state) {
     struct transcript client = transcript_open(&USUAL);
     fake_core_hold(client.core, true);
     transcript_sends(&client, "SET k 1\r\nGET k\r\nGET other\r\n");
-    assert_int_equal(fake_core_waiting(client.core), 1);
+    assert_int_equal(fake_core_waiting(client.core), 2);
     fake_core_finish(client.core, 0);
     assert_int_equal(fake_core_waiting(client.core), 2);
     fake_core_finish(client.core, 1);

@@ -241,9 +241,15 @@ size_t node_prefetch_requests(struct node *node, uint8_t database, struct bytes 
     return input.size;
 }
 
-void node_count_merged_writes(struct node *node, uint32_t count) {
+uint64_t node_request_milliseconds(const struct node *node) {
     (void)node;
-    (void)count;
+    return 1000;
+}
+
+void node_count_sharers(struct node *node, uint32_t writes, uint32_t reads) {
+    (void)node;
+    (void)writes;
+    (void)reads;
 }
 
 void node_count_memory_refusal(struct node *node) {
