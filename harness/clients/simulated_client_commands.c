@@ -63,8 +63,8 @@ static void put_keyless(struct client *client, const char *name) {
 }
 
 /* The first goes alone, and the second shares its update with the client's command if both take a
- * ballot, or neither does. They change nothing, because nobody writes the value that they expect, or
- * a deadline as late as theirs. */
+ * ballot, or neither does. They change nothing, because nobody writes the value that they expect,
+ * or a deadline as late as theirs. */
 static void put_idle_writes(struct client *client, bool is_conditional) {
     enum { IDLE_WRITES = 2 };
     bool has_ballots = client->history->keys[client->key].has_ballots;

@@ -5,7 +5,7 @@
 # wrong for 1.434 s: -UNAVAILABLE too few replicas can be reached: too few owners of the key
 # answered the read
 # proof: engine/node/coordinator/read_round.c
-# - if (status == PEER_OTHER_MAP)
+# - if (answer.status == PEER_OTHER_MAP)
 # + if (false)
 name: leaver_gives_up_reads
 duration: 1446ms

@@ -1,8 +1,8 @@
 # Increments, deadlines, transactions and reads of ordinary keys wait behind other commands on their
 # connection, and share a round with them. A read must get the value from that round.
-# proof: engine/node/coordinator/operation.h
-# - .flags = get->need == NEEDS_STATE ? 0 : STEP_SHOWS_VALUE
-# + .flags = get->need == NEEDS_STATE ? 0 : 0
+# proof: engine/node/client/session/write_chain.c
+# - step = operation_read_step(operation);
+# + step = {.verb = STEP_READ};
 name: pipelined_reads_share_a_round
 duration: 5s
 cluster:

@@ -54,8 +54,8 @@ recovery/recovery"
 # The doors of the node's rooms; clients see of the coordinator what they ask it. The core is the
 # ground that all stand on.
 NODE_DOORS="peers/peers peers/pace replica/replica shape/shape repair/repair coordinator/coordinator
-coordinator/operation listing/listing listing/key_page admin/admin dispatch/dispatch
-client/clients consensus/acceptor consensus/proposer"
+coordinator/operation coordinator/delete_page listing/listing listing/key_page admin/admin
+dispatch/dispatch client/clients consensus/acceptor consensus/proposer"
 # The folders of the server, lowest first. All may include the headers in server/ itself.
 SERVER_FOLDERS="text yaml options release recording memory lua files library offline log tls client
 plan daemon/system daemon/config daemon/join daemon/monitor daemon/wire daemon/host daemon

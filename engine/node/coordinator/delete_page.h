@@ -4,12 +4,11 @@
  *                               +--WRITE_PAGE--> each other owner: merges all, and syncs once
  *
  * The flush's own node mints if it is an owner. A page succeeds only when every owner has
- * acknowledged it, so it meets any quorum and needs no hints. On any trouble it fails, and the flush
- * deletes its keys one by one. That path knows fallbacks, moves, relays and ballots; this one does
- * not.
+ * acknowledged it, so it meets any quorum and needs no hints. On any trouble it fails, and the
+ * flush deletes its keys one by one. Only that path knows fallbacks, moves, relays and ballots.
  *
- * The operation is a delete of the first key, with all entries (page_entry.h) in `value`. Its result
- * is in doubt if a tombstone may have been stored.
+ * The operation is a delete of the first key, with all entries (page_entry.h) in `value`. Its
+ * result is in doubt if a tombstone may have been stored.
  *
  *     if (delete_page_route(node, key, &route)) ...       // collect the keys of one route
  *     delete_page_begin(node, &operation, &route);

@@ -92,7 +92,8 @@ static struct keyspace_texts ordinary = {.sloppy = "false"};
 static struct keyspace_texts strict = {.strict = "true", .sloppy = "false"};
 static struct keyspace_texts linearizable = {.linearizable = "true"};
 
-#define TEST(name, texts) cmocka_unit_test_prestate_setup_teardown(name, set_up, tear_down, &texts)
+#define TEST(name, texts)                                                                          \
+    cmocka_unit_test_prestate_setup_teardown(name, set_up, tear_down, &(texts))
 
 int main(void) {
     const struct CMUnitTest tests[] = {

@@ -233,7 +233,7 @@ static uint32_t release_reads(struct session *session, uint64_t first, uint32_t 
         count -= goes_on;
         last_left = last_left == NULL && !goes_on ? link : last_left;
     }
-    CHECK(next_left == first);
+    CHECK(last_left != NULL && next_left == first);
     last_left->next = following;
     return count;
 }
