@@ -86,6 +86,8 @@ def folder() -> Iterator[Path]:
 
 
 def print_table(title: str, heads: str, rows: list[tuple[float, str]], most: int) -> None:
+    if not rows:
+        return
     print(f"\n{title}\n\n| {heads} |\n|{' --- |' * (heads.count('|') + 1)}")
     for _, row in sorted(rows, reverse=True)[:most]:
         print(f"| {row} |")

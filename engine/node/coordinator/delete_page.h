@@ -1,7 +1,7 @@
 /* delete_page: deletes many keys of a flush in one request, while all their replicas are well.
  *
  *     flush --DELETE_PAGE--> an owner: mints each tombstone, and waits for its log
- *                               +--WRITE_PAGE--> each other owner: merges all, and syncs once
+ *                               +--WRITE_PAGE--> each other owner: merges all, and answers once
  *
  * The flush's own node mints if it is an owner. A page succeeds only when every owner has
  * acknowledged it, so it meets any quorum and needs no hints. On any trouble it fails, and the
