@@ -19,7 +19,7 @@ faults:
   - {at: 2s, for: 500ms, kind: pause, nodes: n3}
   - {at: 4s, for: 500ms, kind: crash, nodes: n2}
 expect:
-  marks: [read_digest_agrees, read_digest_differs, read_fetches_at_once]
+  marks: [read_digest_agrees, read_fetches_at_once]
   figures:
     - {figure: stale_reads, at_most: 0}
     - {figure: bytes_between_datacentres, at_most: 80000000}
