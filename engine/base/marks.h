@@ -264,6 +264,7 @@
     X(PROPOSAL_AMENDS, "a script changes a counter in place, beside other increments")             \
     X(PROPOSAL_SHARED, "several commands share one round of consensus")                            \
     X(PIPELINED_WRITES_MERGED, "pipelined writes of one key become one update")                    \
+    X(PIPELINED_READ_SHARES, "a pipelined read is answered by the round of another command")       \
     X(PROPOSAL_REPLANNED, "a key gets other replicas while its proposal is sent out")              \
     X(PROPOSAL_CHOSEN, "a majority has accepted a proposal, and no client knows it yet")           \
     X(PROPOSAL_OUTBID, "a stored proposal meets greater promises, and its owner prepares again")   \
@@ -308,6 +309,9 @@
     X(READ_FROM_FORMER_REPLICA, "a former replica answers a read, and does not count")             \
     X(READ_DIGEST_AGREES, "a replica's digest spares sending its large object")                    \
     X(READ_DIGEST_DIFFERS, "a replica's digest differs, and its large object is fetched")          \
+    X(READ_ANSWERED_BY_OUTLINE, "a read that needs no value is answered without a large one")      \
+    X(READ_OUTLINES_DIFFER, "such a read finds that replicas differ, and asks for objects")        \
+    X(READ_FETCHES_AT_ONCE, "a large read asks one replica for the object, others for digests")    \
     X(READ_NEEDS_MORE_ROOM, "an object is larger than its read has reserved")                      \
     X(READ_HEDGED, "a read has no quorum within hedge_after")                                      \
     X(READ_UNAVAILABLE, "a read is refused, because too few replicas are reachable")               \
@@ -340,6 +344,9 @@
     X(CUTOFF_WITHOUT_MEMBER, "a flush takes its timestamp without the clock of some member")       \
     X(LISTED_KEY_SPARED, "a flush passes over a key that was written after it began")              \
     X(DELETE_SPARES_KEY, "the delete of a flush finds the key written since its listing")          \
+    X(PAGE_DELETED, "all replicas have stored the deletes of a page of keys")                      \
+    X(PAGE_FORWARDED, "a flush leaves a page of keys to one of their replicas")                    \
+    X(PAGE_FAILED, "a flush deletes the keys of a failed page one by one")                         \
     X(LISTING_HAS_GAP, "a flush will fail, because a loss or a hint may hide keys from it")        \
     X(LISTING_UNAVAILABLE, "a listing fails, because too few replicas in sync have answered")      \
     X(LISTING_WITHOUT_SLOW_REPLICA, "a listing ends although a replica has not answered")          \
