@@ -36,7 +36,7 @@ uint32_t retired_names_unmet(const char *key, const char *value) {
 
 void retired_names_warn(uint32_t unmet, struct buffer *warnings) {
     for (size_t i = 0; i < RETIRED_COUNT; i++) {
-        if ((unmet >> i & 1) != 0)
+        if ((unmet >> i & 1) != 0 && RETIRED[i].behaviour != NULL)
             append_format(warnings, "%s: this setting is gone, and %s. Delete the line\n",
                           RETIRED[i].name, RETIRED[i].behaviour);
     }
