@@ -345,6 +345,7 @@ static void a_quiet_cluster_of_five_exchanges_little_more_than_one_gossip_a_beat
     network_destroy(network);
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(members_that_start_together_are_usable_within_five_beats),

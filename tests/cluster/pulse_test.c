@@ -129,6 +129,7 @@ static void a_cluster_whose_records_fit_one_message_sends_no_pulses(void **state
     membership_destroy(membership);
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(hundreds_need_few_probes_and_notice_a_failure_in_time),

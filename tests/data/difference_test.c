@@ -194,6 +194,7 @@ static void a_row_has_the_same_sums_as_its_entries_one_by_one(void **state) {
     }
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(whatever_differs_is_found_with_about_as_many_sums),

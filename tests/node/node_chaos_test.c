@@ -340,6 +340,7 @@ static void no_fault_loses_what_was_acknowledged(void **state) {
         run_seed(i);
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(no_fault_loses_what_was_acknowledged),

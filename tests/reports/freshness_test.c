@@ -175,6 +175,7 @@ static void replicas_in_three_data_centres_are_as_quick_and_as_stale_as_the_mode
     measure("wan", WARS_WAN, duration_of_seconds(27), latest);
 }
 
+/* TIER deep */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_model_says_what_was_published),

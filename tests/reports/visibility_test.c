@@ -80,6 +80,7 @@ static void no_reads_have_no_moment(void **state) {
     series_deinit(&none);
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(intervals_hold_the_moment_in_95_of_100_cases),

@@ -122,6 +122,7 @@ static void every_outcome_differs_and_is_one_that_a_disk_can_have(void **state) 
     manual_disk_deinit(&crashed);
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_outcome_differs_and_is_one_that_a_disk_can_have),

@@ -216,6 +216,7 @@ static void no_bit_of_a_store_flips_and_no_file_is_cut_unnoticed(void **state) {
     }
 }
 
+/* TIER deep SANITIZED */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(no_bit_of_a_store_flips_and_no_file_is_cut_unnoticed),

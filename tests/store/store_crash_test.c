@@ -222,6 +222,7 @@ a_segment_that_was_found_has_a_durable_name_before_the_manifest_tells_of_it(void
     close_case();
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_crash_that_loses_all_unsynced_data_loses_nothing_durable),

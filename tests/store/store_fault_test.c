@@ -326,6 +326,7 @@ static void errors_and_want_of_space_in_turns_are_survived(void **state) {
     }
 }
 
+/* TIER deep SANITIZED */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_write_or_sync_that_fails_once_is_survived),

@@ -185,6 +185,7 @@ static void removals_hold_through_flushes_compactions_and_crashes(void **state) 
     }
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(what_has_the_prefix_is_gone_and_nothing_else),

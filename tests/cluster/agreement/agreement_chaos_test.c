@@ -261,6 +261,7 @@ static void those_who_stay_go_on_with_one_map_whoever_is_lost(void **state) {
     assert_true(forced >= seeds / 3);
 }
 
+/* TIER deep SANITIZED */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(no_version_has_two_maps_whatever_happens),

@@ -309,6 +309,7 @@ static void a_move_gets_the_repairs_that_it_needs(void **state) {
     scenario_destroy(scenario);
 }
 
+/* TIER deep SANITIZED */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(dense_scenarios_have_every_kind_of_fault_and_quorum),

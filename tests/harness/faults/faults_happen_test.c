@@ -530,6 +530,7 @@ static void a_short_fault_does_not_end_a_long_one_of_its_kind(void **state) {
         assert_true(is_tried[action] || action_undo(action) == ACT_NONE);
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_kind_of_fault_takes_place_and_is_undone),

@@ -54,6 +54,7 @@ static void a_fault_goes_on_while_another_one_comes_and_ends(void **state) {
     }
 }
 
+/* TIER deep SANITIZED */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_fault_goes_on_while_another_one_comes_and_ends),

@@ -47,6 +47,7 @@ static void a_trial_with_one_fault_gives_commands_output_and_exit_code(void **st
     scenario_destroy(calm);
 }
 
+/* TIER quick SYSTEM */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_trial_with_one_fault_gives_commands_output_and_exit_code)};

@@ -81,6 +81,7 @@ static void a_refusal_ends_the_socket(void **state) {
     assert_false(all->diallers->is_connected);
 }
 
+/* TIER quick SYSTEM */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(a_turn_of_the_loop_accepts_one_connection, set_up,

@@ -47,6 +47,7 @@ static void two_coins_are_25_then_50_then_100_percent(void **state) {
     scenario_destroy(scenario);
 }
 
+/* TIER deep SANITIZED */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(two_coins_are_25_then_50_then_100_percent),

@@ -147,6 +147,7 @@ static void nothing_is_kept_that_the_other_build_fails(void **state) {
     shrink_end(&shrinking);
 }
 
+/* TIER deep SANITIZED */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_lever_moves_its_setting_and_leaves_a_scenario),

@@ -196,6 +196,7 @@ static void wrong_operations_are_refused_with_their_place(void **state) {
     }
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_failure_shrinks_to_what_it_needs_and_stays_the_same),

@@ -164,6 +164,7 @@ static void written_faults_do_what_the_drawn_ones_did(void **state) {
     }
 }
 
+/* TIER deep SANITIZED */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(faults_on_nodes_are_written_as_what_they_are),

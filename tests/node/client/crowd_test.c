@@ -344,6 +344,7 @@ static void a_crowd_while_a_replica_stands_still(void **state) {
     everybody_who_behaves_is_answered(3, 2, 2, true);
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_crowd_on_one_node),

@@ -42,6 +42,7 @@ static void the_searches_above_have_met_every_other_action(void **state) {
     assert_int_equal(consensus_actions_seen | others, (2U << PROPOSER_HAS_CHOSEN) - 1);
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(two_writes_have_one_order_whichever_node_restarts),

@@ -27,6 +27,7 @@ static void commands_that_share_a_round_keep_their_order(void **state) {
         consensus_holds((struct consensus_bound){{"wr", "w"}, {1, 1}, .restarts = 1, .skew = 1}));
 }
 
+/* TIER deep */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_second_attempt_is_safe_whichever_node_restarts),

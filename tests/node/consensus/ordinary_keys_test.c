@@ -438,6 +438,7 @@ static void a_logout_stays_a_logout(void **state) {
                         "a deleted key is back");
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(one_client_wins_a_lock),

@@ -381,6 +381,7 @@ static void the_own_sync_of_a_first_round_does_not_count_in_the_second(void **st
     small_cluster_destroy(cluster);
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_request_succeeds_if_and_only_if_enough_owners_are_up),

@@ -263,6 +263,7 @@ static void a_tree_is_repaired_with_one_peer_at_a_time(void **state) {
     expect_missed_values(cluster);
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(reads_follow_the_keys_that_are_repaired_scrubbed_or_moved),

@@ -676,6 +676,7 @@ static void try_all_histories(struct shape chosen) {
     }
 HISTORIES(AS_TEST)
 
+/* TIER push */
 int main(int count, char **words) {
 #define AS_ENTRY(name, ...) cmocka_unit_test(name),
     const struct CMUnitTest tests[] = {HISTORIES(AS_ENTRY)};

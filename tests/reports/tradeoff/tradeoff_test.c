@@ -402,6 +402,7 @@ static void every_plot_is_drawn_for_every_n(void **state) {
     assert_int_equal(system(command), 0);
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(greater_quorums_take_longer),

@@ -202,6 +202,7 @@ static int stop(void **state) {
     return 0;
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(damaged_tables_are_healed_while_the_node_serves, start,

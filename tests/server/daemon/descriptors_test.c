@@ -253,6 +253,7 @@ static void a_client_that_leaves_its_very_last_word_keeps_no_descriptor(void **s
     cluster_stop(&cluster);
 }
 
+/* TIER push TIMED */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(files_and_peers_have_theirs_however_few_there_are),

@@ -207,6 +207,7 @@ static void a_reply_that_no_socket_holds_arrives_whole(void **state) {
     cluster_stop(&cluster);
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(greedy_clients_are_answered_by_a_cluster_with_little_memory),

@@ -168,6 +168,7 @@ static void the_variable_counts_only_in_place_of_auto(void **state) {
     buffer_deinit(&problem);
 }
 
+/* TIER quick RACES */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(after_a_catch_up_all_that_lay_in_the_sockets_has_been_reported),

@@ -94,6 +94,7 @@ static void a_directory_that_is_put_back_in_place_gives_no_dot_twice(void **stat
     cluster_stop(&cluster);
 }
 
+/* TIER push TIMED */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_key_shrinks_again_after_the_kills_of_its_node),

@@ -136,6 +136,7 @@ static void no_key_reads_as_absent_because_its_owners_are_dead(void **state) {
     cluster_stop(&cluster);
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_cache_of_any_size_answers_everybody),

@@ -97,6 +97,7 @@ static void a_write_that_waited_for_an_io_thread_is_refused(void **state) {
         skip();
 }
 
+/* TIER push TIMED */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_write_that_waited_in_the_socket_of_a_suspended_machine_is_refused),

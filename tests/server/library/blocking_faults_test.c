@@ -267,6 +267,7 @@ static void a_disk_that_fails_for_good_ends_the_store_with_a_word(void **state) 
     library_store_remove(&fixture.place);
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_failed_sync_of_the_log_loses_nothing_acknowledged),

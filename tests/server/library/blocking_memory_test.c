@@ -359,6 +359,7 @@ static void a_copy_that_there_is_no_memory_for_leaves_a_shared_store_as_it_is(vo
     library_store_remove(&place);
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_allocation_that_fails_is_not_noticed_while_there_is_a_reserve),

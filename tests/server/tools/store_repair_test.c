@@ -355,6 +355,7 @@ static void without_a_manifest_an_unfinished_value_table_hides_no_sound_copy(voi
     assert_int_equal(count_lost(true, STORE_ABSENT), 0);
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_bad_block_costs_its_keys_and_no_others),

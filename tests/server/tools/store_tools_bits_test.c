@@ -163,6 +163,7 @@ static void every_flipped_bit_is_reported_or_harmless(void **state) {
     }
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_flipped_bit_is_reported_or_harmless),

@@ -170,6 +170,7 @@ static void expiries_that_are_not_those_of_the_entries_are_reported(void **state
     assert_int_equal(sample_store_run("check", path, NULL, NULL), EXIT_FAILED);
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_flipped_bit_is_reported_or_harmless),

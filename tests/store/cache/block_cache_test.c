@@ -282,6 +282,7 @@ static void a_lent_block_outlives_its_place_in_the_cache(void **state) {
     }
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(what_was_put_is_found_until_the_budget_is_full),

@@ -221,6 +221,7 @@ static void what_a_kill_left_of_a_removal_goes_only_when_it_is_certain(void **st
     }
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_crash_leaves_a_whole_checkpoint_or_none),

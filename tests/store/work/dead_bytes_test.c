@@ -189,6 +189,7 @@ static void a_tenth_that_is_dead_is_reported_and_not_rewritten(void **state) {
     assert_in_range(reported / 2, DEAD * 3 / 4, DEAD * 5 / 4);
 }
 
+/* TIER push */
 int main(int count, char **words) {
     if (count > 1) {
         first_seed = strtoull(words[1], NULL, 10);

@@ -249,6 +249,7 @@ static void an_older_store_is_gathered_once_its_disk_has_room(void **state) {
     assert_int_equal(scan(), keys);
 }
 
+/* TIER push */
 int main(void) {
     const struct CMUnitTest sized[] = {
         cmocka_unit_test(a_load_writes_each_value_about_twice_and_leaves_reads_to_requests),

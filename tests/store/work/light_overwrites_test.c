@@ -89,6 +89,7 @@ static void a_disk_with_room_is_written_less_and_a_tight_one_filled_less(void **
     assert_true(tight.mean_percent < roomy.mean_percent);
 }
 
+/* TIER push */
 int main(int count, char **words) {
     if (count == 5) {
         struct outcome outcome =

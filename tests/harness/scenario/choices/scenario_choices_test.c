@@ -230,6 +230,7 @@ static void the_plain_file_runs_as_its_source_does(void **state) {
     scenario_source_close(source);
 }
 
+/* TIER deep SANITIZED */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_seed_draws_a_scenario_of_its_own),

@@ -359,6 +359,7 @@ static void only_the_member_itself_joins_under_its_name(void **state) {
     cluster_stop(&cluster);
 }
 
+/* TIER push COST 2000 */
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(no_request_fails_and_nothing_is_lost_while_all_nodes_are_exchanged),
