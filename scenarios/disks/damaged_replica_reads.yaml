@@ -24,7 +24,7 @@ clients:
 faults:
   - {at: 2s, for: 3s, kind: partition, groups: ["pick:3", "pick:1 pick:2 writer"]}
   - {at: 5s, for: 4s, kind: partition, groups: ["pick:2", "rest"]}
-  - {at: 5100ms, for: 300ms, kind: crash, how: kill, nodes: "pick:1"}
+  - {repeat: 0..1, of: {at: 5100ms, for: 300ms, kind: crash, how: kill, nodes: "pick:1"}}
   - {at: 5200ms, kind: bit_rot, nodes: "pick:1", files: table, bits: 40}
 expect:
   regular_reads: checked

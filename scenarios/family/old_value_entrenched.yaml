@@ -19,7 +19,7 @@ clients:
 faults:
   - {at: 2s, for: 3s, kind: partition, groups: [n3, "n1 n2 writer"]}
   - {at: 5s, for: 4s, kind: partition, groups: [n2, rest]}
-  - {at: 5100ms, for: 300ms, kind: crash, nodes: n1}
+  - {repeat: 0..1, of: {at: 5100ms, for: 300ms, kind: crash, nodes: n1}}
   - {at: 5200ms, kind: bit_rot, nodes: n1, files: table, bits: 40}
 expect:
   stale_reads: checked

@@ -8,7 +8,7 @@ converge_within: 60s
 cluster:
   partitions: 64
   nodes: 3
-  keyspace: {n: 3, r: 1, w: 2}
+  keyspace: {n: 3, r: 1, w: 2, dw: 0}  # waiting for syncs would hide a wrong count
   gossip_interval: 2s
   suspect_after: 4s
   dead_after: 10s

@@ -15,5 +15,5 @@ clients:
   - {name: client, rate: 5, keys: 20}
 faults:
   - {at: 1500ms, kind: leave, nodes: n2}
-  - {at: 3200ms..3450ms, for: 300ms, kind: crash, how: power, nodes: n1}
+  - {at: 3370ms..3450ms, for: 300ms, kind: crash, how: power, nodes: n1}
 expect: {activity: measured}

@@ -21,5 +21,5 @@ clients:
   - {name: near, count: 4, nodes: "n2 n3 n4 n5", node: any, rate: 40, start: 1s, keys: 1000, mix: {get: 1}}
 faults:
   - {at: 900ms, for: 1300ms, kind: partition, groups: [n1 far, rest]}
-  - {at: 2300ms..2800ms, kind: leave, nodes: n1}
-  - {at: 2500ms..3200ms, for: 8s, kind: crash, nodes: n1}
+  - {at: 2210ms..2300ms, kind: leave, nodes: n1}
+  - {at: 2300ms..2500ms, for: 8s, kind: crash, nodes: n1}
