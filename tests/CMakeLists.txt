@@ -145,6 +145,9 @@ if(TARGET step_bounds_test)
     target_link_options(step_bounds_test PRIVATE -Wl,--wrap=free)
 endif()
 
+# The test of the recorder changes the nodes' replies, to record a hint that is stuck.
+target_link_options(recorder_test PRIVATE -Wl,--wrap=peer_reply)
+
 # The engine's purity: what it includes, imports and keeps. The test reads this build's objects,
 # which must hold plain machine code.
 if(NOT DUNLIN_SANITIZE AND NOT DUNLIN_SANITIZE_THREADS AND NOT DUNLIN_WHOLE_PROGRAM)

@@ -21,6 +21,13 @@ if(NOT DUNLIN_SANITIZE AND NOT DUNLIN_SANITIZE_THREADS)
     add_check(more_drawn scripts/checks/simulate ${sim} drawn 51..200 TIER deep)
     add_sweep(sample 1/8)
     add_sweep(scenarios 20000 4 TIER push)
-    add_check(planted_bugs_apply scripts/mutation/check-planted-bugs --apply)
-    add_check(cases_name_proofs scripts/mutation/prove-cases --names --jobs 1)
+    add_check(cases_name_proofs scripts/mutation/prove-cases --names scenarios/cases
+              scenarios/real/lone_node_killed.yaml)
+    # A bug for each main mechanism. A link with whole-program optimization would take too long.
+    if(CMAKE_GENERATOR STREQUAL "Ninja" AND NOT DUNLIN_WHOLE_PROGRAM AND NOT DUNLIN_COVERAGE)
+        add_check(planted_bugs scripts/mutation/prove-cases --build ${PROJECT_BINARY_DIR} --jobs 1
+                  --scenarios 1/1 --seeds 1..12 sync_does_nothing hint_goes_to_another_key
+                  trees_never_differ replica_answers_nothing missing_copy_is_not_back_in_time
+                  missing_copy_before_a_move)
+    endif()
 endif()

@@ -39,7 +39,7 @@ jobs:
           - test sanitizers
           - test threads fuzzers
           - test pages library packages
-          - test planted
+          - test proofs
           - test invariants determinism
           - test seeds drawn search large drills
           - lint --full

@@ -11,7 +11,6 @@
 #ifndef DUNLIN_HARNESS_RUN_H
 #define DUNLIN_HARNESS_RUN_H
 
-#include "harness/faults/sabotage.h"
 #include "harness/judge/history.h"
 #include "harness/run/service_report.h"
 #include "harness/tables/excuses.h"
@@ -73,7 +72,6 @@ struct program_options;
 struct run_setup {
     const struct program_options *programs; /* needed if the scenario has any */
     const struct real_nodes *real; /* null: the nodes are simulated */
-    enum sabotage sabotage;        /* planted into every node: the test of the tests */
     bool tells_entries; /* nodes tell what they give to their stores, as a recorder needs it */
     bool keeps_log;     /* the history has every operation and request */
     /* Gets the virtual time now and then, in nanoseconds. May be null. */

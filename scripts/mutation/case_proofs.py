@@ -1,114 +1,139 @@
-"""The proof that a regression case names in its comments, and the simulator without its fix.
+"""The proof that a case names in its comments: an edit of the sources that brings its bug back.
 
     # proof: engine/node/repair/handoff.c        in this file,
     # - is_synced && !is_full                    this text is the fix,
     # + !is_full                                 and this is the bug
+    # scenario: hints_alone by convergence       which this scenario must notice, by this oracle
 
 Spaces and line breaks do not count, so a text may go on in further lines. A case may have several
-such blocks. It may instead name a planted bug, as in `# proof: tests/planted/NAME.patch`, or a mark
-on the condition that its fix handles, as in `# proof: mark NAME`.
+such blocks. `# proof: case NAME` takes those of another case, and `# proof: mark NAME` names a mark
+on the condition that the fix handles. docs/internals/testing.md has the rules.
 """
 import dataclasses
-import pathlib
+import difflib
+import functools
 import re
-import shlex
-import subprocess
+import textwrap
+from pathlib import Path
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+from mutant_builds import ROOT, Failure
+from mutants import read_source
 
-
-class BadProof(Exception):
-    """Its text says what is wrong."""
+CASES = ROOT / "scenarios/cases"
 
 
 @dataclasses.dataclass
 class Block:
     subject: str
-    fix: str = ""
-    bug: str = ""
+    fix: str
+    bug: str
+
+
+@dataclasses.dataclass
+class Demand:
+    """One of the scenarios must fail by one of the oracles, or by any if there are none."""
+
+    files: list[Path]
+    oracles: list[str]
+
+
+@functools.cache
+def all_cases() -> list[Path]:
+    return sorted(CASES.rglob("*.yaml"))
+
+
+def case_named(name: str) -> Path:
+    found = [file for file in all_cases() if file.stem == name]
+    if len(found) != 1:
+        raise Failure(f"{len(found)} cases have the name {name}")
+    return found[0]
+
+
+def existing(file: Path) -> Path:
+    if not file.is_file():
+        raise Failure(f"there is no {file}")
+    return file
+
+
+def demands_of(file: Path) -> list[Demand]:
+    demands = []
+    for line in re.findall(r"(?m)^# scenario: (.*(?:\n#   .*)*)", read_source(file)):
+        names, _, oracles = line.replace("\n#", "").partition(" by ")
+        demands.append(Demand([file if name == "itself" else
+                               existing(ROOT / f"scenarios/{name}.yaml") for name in names.split()],
+                              oracles.split()))
+    return demands
+
+
+def unit_test_of(case: str) -> str:
+    """The test that must fail with the bug if the case itself does not. It may be empty."""
+    return "".join(re.findall(r"(?m)^# unit test: (\w+)$", case)[:1])
+
+
+def origins_of(file: Path) -> list[Path]:
+    """The other scenarios that are known to show the bug of a case."""
+    named = [other for demand in demands_of(file) for other in demand.files]
+    named += [ROOT / path for path in re.findall(r"(?m)^# Made .*from (scenarios/\S+\.yaml)",
+                                                 read_source(file))]
+    return [other for other in dict.fromkeys(named) if other != file and other.is_file()]
 
 
 def blocks_of(case: str) -> list[Block]:
     blocks = []
     for subject, lines in re.findall(r"(?m)^# proof: (.*)\n((?:# [-+].*\n)*)", case):
         fix, bug = (" ".join(re.findall(rf"(?m)^# [{sign}] ?(.*)", lines)) for sign in "-+")
-        blocks.append(Block(subject, fix, bug))
+        if subject.startswith("case "):
+            other = read_source(case_named(subject.split()[1]))
+            if "# proof: case " in other:
+                raise Failure(f"the {subject} has no proof of its own")
+            blocks += blocks_of(other)
+        else:
+            blocks.append(Block(subject, fix, bug))
     if not blocks:
-        raise BadProof("it names no proof")
+        raise Failure("it names no proof")
     return blocks
 
 
-def without_fix(source: str, block: Block) -> str:
-    words = re.findall(r"\w+|\S", block.fix)
-    found = list(re.finditer(r"\s*".join(map(re.escape, words)), source))
-    if len(found) != 1:
-        raise BadProof(f"{block.subject} has this text {len(found)} times: {block.fix}")
-    return source[:found[0].start()] + block.bug + source[found[0].end():]
+def places_of(text: str, source: str) -> list[re.Match[str]]:
+    return list(re.finditer(r"\s*".join(map(re.escape, re.findall(r"\w+|\S", text))), source))
 
 
-def read(path: str) -> str:
-    if not (ROOT / path).is_file():
-        raise BadProof(f"there is no {path}")
-    return (ROOT / path).read_text()
-
-
-def planted_sources(patch: str) -> dict[str, str]:
-    sources = {}
-    for part in read(patch).split("\n+++ b/")[1:]:
-        path = part.split("\n")[0]
-        sources[path] = read(path)
-        for hunk in re.findall(r"(?m)^@@.*\n((?:[-+ ].*\n|\n)+)", part):
-            old, new = ("".join(re.findall(rf"(?m)^(?:[{sign} ]|$)(.*\n)", hunk)) for sign in "-+")
-            if old not in sources[path]:
-                raise BadProof(f"{patch} no longer applies")
-            sources[path] = sources[path].replace(old, new, 1)
-    return sources
-
-
-def broken_sources(case: str) -> dict[str, str]:
+def broken_sources(case: str, root: Path = ROOT) -> dict[str, str]:
     """The changed files, by their paths. A case that a mark proves has none."""
     sources: dict[str, str] = {}
     for block in blocks_of(case):
         if block.subject.startswith("mark "):
             mark = block.subject.split()[1]
             if not re.search(rf"marks:\s*(\[[^]]*|(- \w+\s*)*- )\b{mark}\b", case):
-                raise BadProof(f"it does not expect the mark {mark}")
-        elif block.subject.endswith(".patch"):
-            sources |= planted_sources(block.subject)
-        else:
-            source = sources.get(block.subject) or read(block.subject)
-            sources[block.subject] = without_fix(source, block)
-    if not all(path.endswith(".c") for path in sources):
-        raise BadProof("a proof can change only .c files")
+                raise Failure(f"it does not expect the mark {mark}")
+            continue
+        if not block.subject.endswith(".c"):
+            raise Failure(f"a proof can change only .c files, and not {block.subject}")
+        source = sources.get(block.subject) or read_source(existing(root / block.subject))
+        found = places_of(block.fix, source)
+        if len(found) != 1:
+            raise Failure(f"{block.subject} has this text {len(found)} times: {block.fix}")
+        sources[block.subject] = source[:found[0].start()] + block.bug + source[found[0].end():]
     return sources
 
 
-class Builder:
-    """Compiles only the changed files, and links them ahead of a finished build's libraries."""
+def proof_of(path: str, sound: str, broken: str) -> str:
+    """The blocks that make one text of a file from the other."""
+    def lines(sign: str, text: list[str]) -> str:
+        return "".join(f"# {sign} {line}\n" for line in textwrap.wrap(
+            " ".join(" ".join(text).split()), 96, break_long_words=False, break_on_hyphens=False))
 
-    def __init__(self, build: pathlib.Path) -> None:
-        self.build = build
-        listed = subprocess.check_output(["ninja", "-t", "commands", "dunlin-sim"], cwd=build,
-                                         text=True).splitlines()
-        self.compiles = {line.split()[-1]: line for line in listed if " -c " in line}
-        self.link = shlex.split(next(part for part in listed[-1].split("&&") if " -o " in part))
-
-    def run(self, command: list[str]) -> None:
-        done = subprocess.run(command, cwd=self.build, capture_output=True, text=True, check=False)
-        if done.returncode != 0:
-            errors = [line for line in done.stderr.splitlines() if "error" in line]
-            raise BadProof(f"it does not compile: {(errors or [done.stderr])[0]}")
-
-    def simulator(self, sources: dict[str, str], folder: pathlib.Path) -> pathlib.Path:
-        objects = []
-        for path, text in sources.items():
-            if str(ROOT / path) not in self.compiles:
-                raise BadProof(f"{path} is no part of the simulator")
-            copy = folder / path.replace("/", "_")
-            copy.write_text(text)
-            words = shlex.split(self.compiles[str(ROOT / path)].removeprefix("ccache "))
-            objects.append(f"{copy}.o")
-            self.run([*words[:words.index("-MD")], "-O0", "-w", "-c", str(copy), "-o", objects[-1]])
-        at, program = self.link.index("-o"), folder / "dunlin-sim"
-        self.run([*self.link[:at], *objects, "-o", str(program), *self.link[at + 2:]])
-        return program
+    now, wanted, proof = sound.splitlines(), broken.splitlines(), ""
+    while changes := [change for change in difflib.SequenceMatcher(None, now, wanted).get_opcodes()
+                      if change[0] != "equal"]:
+        _, begin, end, new_begin, new_end = changes[0]
+        around, fix = 0, now[begin:end]
+        # Lines before and after are added in turn, until the text occurs once.
+        while len(places_of(" ".join(fix), "\n".join(now))) != 1:
+            around += 1
+            fix = now[max(0, begin - (around + 1) // 2):end + around // 2]
+        bug = (now[max(0, begin - (around + 1) // 2):begin] + wanted[new_begin:new_end] +
+               now[end:end + around // 2])
+        proof += f"# proof: {path}\n{lines('-', fix)}{lines('+', bug)}"
+        now[begin:end] = wanted[new_begin:new_end]
+    return proof

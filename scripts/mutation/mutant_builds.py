@@ -1,10 +1,10 @@
-"""A copy of the sources with its simulator, and variants of that simulator.
+"""Variants of a program, each with a bug: from the proof of a case, or from a drawn mutant.
 
 A variant compiles only the files that differ, and links them ahead of the libraries, whose own
-objects the linker then does not need. The copy itself never changes.
+objects the linker then does not need. The sources and their build never change.
 """
 
-import json
+import hashlib
 import os
 import shlex
 import shutil
@@ -22,7 +22,7 @@ MEMORY_BYTES = 4 << 30
 
 
 class Failure(Exception):
-    """The measurement cannot go on."""
+    """Its text says what is wrong."""
 
 
 def run(command: list[str], directory: Path, environment: dict[str, str] | None = None) -> str:
@@ -67,42 +67,62 @@ def copy_sources(commit: str | None, target: Path) -> None:
 
 
 class Build:
-    def __init__(self, name: str, commit: str | None, directory: Path, jobs: int) -> None:
-        """Of the working tree if `commit` is None. A copy that is there is used as it is."""
-        self.name = name
-        self.root = directory / name
-        self.folder = self.root / "build" / "quick"
-        self.program = self.folder / "bin" / "dunlin-sim"
-        if not self.root.exists():
-            copy_sources(commit, self.root)
-        # As use_ccache in common.sh, so that the objects of scripts/test serve here.
-        environment = os.environ | {"CCACHE_BASEDIR": str(self.root), "CCACHE_NOHASHDIR": "1",
-                                    "CCACHE_DEPEND": "1", "GIT_CEILING_DIRECTORIES": str(directory)}
-        if shutil.which("ccache"):
-            environment.setdefault("CMAKE_C_COMPILER_LAUNCHER", "ccache")
-        if commit is not None:  # as CFLAGS_OF_OLDER_COMMITS in common.sh
-            environment["CFLAGS"] = "-fzero-init-padding-bits=unions"
-        if not self.program.exists():
-            run(["cmake", "--preset", "quick", "-DDUNLIN_TESTS=OFF"], self.root, environment)
-            run(["ninja", f"-j{jobs}", "dunlin-sim"], self.folder, environment)
-        entries = json.loads((self.folder / "compile_commands.json").read_text())
-        self.compilers = {entry["file"]: shlex.split(entry["command"]) for entry in entries}
-        link = run(["ninja", "-t", "commands", "-s", "bin/dunlin-sim"], self.folder)
-        self.linker = shlex.split(link.split("&&")[1])
+    """A finished build of one program, which Ninja has made."""
 
-    def variant(self, sources: dict[str, str], directory: Path,
+    def __init__(self, root: Path, folder: Path, target: str = "dunlin-sim") -> None:
+        self.name, self.root, self.folder = root.name, root, folder
+        self.program = folder / "bin" / target
+        if not self.program.exists():
+            raise Failure(f"there is no {self.program}: build it first")
+        *commands, link = run(["ninja", "-t", "commands", f"bin/{target}"], folder).splitlines()
+        self.compilers = {line.split()[-1]: line for line in commands if " -c " in line}
+        link = next(part for part in link.split("&&") if " -o " in part)
+        self.linker = [word for word in shlex.split(link) if "--dependency-file" not in word]
+
+    def digest(self) -> str:
+        """Of the program's code. A new commit changes the program itself, which names it."""
+        return hashlib.sha256(b"".join(
+            (self.folder / word).read_bytes() for word in self.linker
+            if word.endswith((".a", ".o")) and "release_commit" not in word)).hexdigest()
+
+    def compiler_of(self, path: str) -> list[str]:
+        """A file of this script's folder is compiled as the search is."""
+        model = "harness/explore/search.c" if path.startswith("scripts/") else path
+        if str(self.root / model) not in self.compilers:
+            raise Failure(f"{path} is no part of {self.program.name}")
+        words = shlex.split(self.compilers[str(self.root / model)].removeprefix("ccache "))
+        return words[:words.index("-MD")]
+
+    def variant(self, sources: dict[str, str], directory: Path, options: tuple[str, ...] = (),
                 link_options: tuple[str, ...] = ()) -> Path:
-        """With these texts in place of the files. A new file is compiled as the search is."""
+        """The program with these texts in place of the files."""
         objects = []
         for path, text in sources.items():
             source = directory / Path(path).name
-            source.write_text(text, encoding="latin-1")
+            # The simulator tells the engine's checks from its own by the path of their file.
+            source.write_text(f'#line 1 "{self.root / path}"\n{text}', encoding="latin-1")
             objects.append(str(source.with_suffix(".o")))
-            compiler = (self.compilers.get(str(self.root / path)) or
-                        self.compilers[str(self.root / "harness/explore/search.c")])
-            run([*compiler[:compiler.index("-o")], "-w", "-o", objects[-1], "-c", str(source)],
+            run([*self.compiler_of(path), *options, "-w", "-o", objects[-1], "-c", str(source)],
                 self.folder)
         linker = [self.linker[0], *link_options, *objects, *self.linker[1:]]
-        linker[linker.index("-o") + 1] = str(directory / "dunlin-sim")
+        linker[linker.index("-o") + 1] = str(directory / self.program.name)
         run(linker, self.folder)
-        return directory / "dunlin-sim"
+        return directory / self.program.name
+
+
+def build_copy(commit: str | None, root: Path, jobs: int) -> Build:
+    """Of the working tree if `commit` is None. A copy that is there is used as it is."""
+    folder = root / "build" / "quick"
+    if not root.exists():
+        copy_sources(commit, root)
+    # As use_ccache in common.sh, so that the objects of scripts/test serve here.
+    environment = os.environ | {"CCACHE_BASEDIR": str(root), "CCACHE_NOHASHDIR": "1",
+                                "CCACHE_DEPEND": "1", "GIT_CEILING_DIRECTORIES": str(root.parent)}
+    if shutil.which("ccache"):
+        environment.setdefault("CMAKE_C_COMPILER_LAUNCHER", "ccache")
+    if commit is not None:  # as CFLAGS_OF_OLDER_COMMITS in common.sh
+        environment["CFLAGS"] = "-fzero-init-padding-bits=unions"
+    if not (folder / "bin/dunlin-sim").exists():
+        run(["cmake", "--preset", "quick", "-DDUNLIN_TESTS=OFF"], root, environment)
+        run(["ninja", f"-j{jobs}", "dunlin-sim"], folder, environment)
+    return Build(root, folder)

@@ -70,8 +70,8 @@ class SwitchedBuild:
         sources = switched_sources(build.root, sites)
         sources[f"{SWITCH}.c"] = read_source(ROOT / f"{SWITCH}.c").replace(
             f"{SWITCH}.h", f"{ROOT / SWITCH}.h")
-        self.program = build.variant(sources, directory,
-                                     ("-Wl,--wrap=candidates_next,--wrap=trial_finish",))
+        self.program = build.variant(sources, directory, link_options=(
+            "-Wl,--wrap=candidates_next,--wrap=trial_finish",))
 
     def fails(self, arguments: list[str], numbers: list[int], seconds: int) -> bool:
         switches = {"MUTANTS_ON": " ".join(map(str, numbers))}

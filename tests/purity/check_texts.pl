@@ -22,7 +22,7 @@ my %FOREIGN = map { $_ => 1 } qw(execAsPipeline pipelined Pipeline TxPipeline sc
 my $root = $ARGV[0] // '.';
 chdir $root or die "check_texts: $root: $!\n";
 my $ignored = join ' -o ', "-name '.?*'",
-    map { "-path ./$_" } qw(build out tests/planted tests/fuzz/corpus);
+    map { "-path ./$_" } qw(build out tests/fuzz/corpus);
 my @files = sort map { s{^\./}{}r } split /\n/, `find . \\( $ignored \\) -prune -o -type f -print`;
 my $failures = 0;
 
@@ -43,7 +43,7 @@ sub contents {
 
 my (%exists, %has_name);
 # Everything that a name in a document may come from.
-my $sources = join "\n", glob 'tests/planted/*.patch';
+my $sources = '';
 for my $file (@files) {
     $has_name{ $file =~ s{.*/}{}r } = 1;
     for (my $path = $file; $path ne ''; $path =~ s{/?[^/]*$}{}) {

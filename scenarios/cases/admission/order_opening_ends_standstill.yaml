@@ -2,7 +2,10 @@
 #
 # Made by dunlin-sim shrink from scenarios/quorums/pause_while_opening.yaml, seed 10. It failed by
 # replica_monotone: n1 held #2 of k3, and holds neither it nor what superseded it any more
-# proof: tests/planted/order_opening_ends_standstill.patch
+# proof: engine/node/coordinator/admission/standstill.c
+# - if (instant_before(standstill->awake_since, oldest)) standstill->awake_since = oldest;
+# + standstill->awake_since = oldest;
+# scenario: quorums/pause_while_opening by replica_monotone false_absence write_order regular_reads
 name: order_opening_ends_standstill
 duration: 7800ms
 converge_within: 60s

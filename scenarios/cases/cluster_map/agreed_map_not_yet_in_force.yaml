@@ -1,6 +1,11 @@
 # Made by dunlin-sim shrink from scenarios/anything.yaml, seed 730040091. It failed by placement:
 # the 1 copies of k0 lie on 1 hosts, and could lie on 3
-# proof: tests/planted/agreed_map_not_yet_in_force.patch
+#
+# The bug: An operator is told of a commit before its map is on disk.
+# proof: engine/node/shape/shape.c
+# - if (shape->is_awaited && may_forget_map(node))
+# + if (shape->agreement == NULL && may_forget_map(node))
+# scenario: itself
 name: agreed_map_not_yet_in_force
 duration: 805ms
 converge_within: 180s

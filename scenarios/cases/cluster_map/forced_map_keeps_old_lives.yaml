@@ -1,7 +1,12 @@
 # Made by dunlin-sim shrink from scenarios/topology/forced_map.yaml, seed 3. It failed by
 # convergence: the cluster did not converge within 120.000 s after the last fault: most voters have
 # lost their disks, and no map could be forced
-# proof: tests/planted/forced_map_keeps_old_lives.patch
+#
+# The bug: A forced map names the lives of the lost disks, so no member can agree on it.
+# proof: engine/cluster/map/cluster_map_change.c
+# - member->life = fates[i].life;
+# + member->life += 0;
+# scenario: topology/forced_map by convergence
 name: forced_map_keeps_old_lives
 duration: 252ms
 cluster:

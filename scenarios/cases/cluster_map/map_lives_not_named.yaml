@@ -4,7 +4,10 @@
 # convergence: the cluster did not converge within 60.000 s after the last fault: an administrator
 # still asks for another weight of n1, and was told last: ERR another change came first: begin
 # anew from the new map
-# proof: tests/planted/map_lives_not_named.patch
+# proof: engine/cluster/agreement/agreement_propose.c
+# - promised <= agreement->voters.count / 2)
+# + promised > agreement->voters.count)
+# scenario: topology/first_change_late by convergence
 name: map_lives_not_named
 duration: 300ms
 converge_within: 60s

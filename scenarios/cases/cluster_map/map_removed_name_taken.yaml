@@ -2,7 +2,10 @@
 #
 # Made by dunlin-sim shrink from scenarios/family/ghost_of_a_removed_node.yaml, seed 1. It failed
 # by removed_members: n2 was removed by map 3, and is a member again by map 7
-# proof: tests/planted/map_removed_name_taken.patch
+# proof: engine/cluster/map/cluster_map_rules.c
+# - if (fault == NULL && contains(contents->banned, contents->banned_count, member->id))
+# + if (fault == NULL && contains(contents->banned, 0, member->id))
+# scenario: family/ghost_of_a_removed_node
 name: map_removed_name_taken
 duration: 3383ms
 cluster: {nodes: 2, keyspace: {dw: 0}}

@@ -3,7 +3,10 @@
 # Made by dunlin-sim shrink from scenarios/topology/last_word_of_a_leaver.yaml, seed 21. It failed
 # by convergence: the cluster did not converge within 120.000 s after the last fault: n2 owns
 # partition 0 and is down
-# proof: tests/planted/map_told_before_saved.patch
+# proof: engine/cluster/agreement/agreement.c
+# - return agreement->map != NULL && cluster_map_find(agreement->map, target) == MAP_MEMBER_NONE;
+# + return agreement->map == NULL && target == 0;
+# scenario: topology/last_word_of_a_leaver
 name: map_told_before_saved
 duration: 3300400us
 cluster: {nodes: 2, keyspace: {n: 1, dw: 0}, gossip_interval: 50ms}

@@ -1,5 +1,11 @@
 # With w = 1, n1 has the only copy of a write when it is removed and dies. No commit may give it up.
-# proof: tests/planted/moves_give_up_a_lone_copy.patch
+#
+# The bug: A commit gives a dead leaver up although one copy is enough for a write, and it may have
+# the only one.
+# proof: engine/cluster/give_up.c
+# - if (company.gone >= keyspace->w)
+# + if (company.gone > keyspace->w)
+# scenario: topology/leaver_dies_with_a_write by lost_writes
 name: moves_give_up_a_lone_copy
 duration: 1550ms
 converge_within: 60s

@@ -1,6 +1,10 @@
 # A write from before n1's removal chooses it as a fallback just afterwards. n1 must refuse, because
 # it is about to exit with the hint.
-# proof: tests/planted/removed_node_takes_a_hint.patch
+#
+# The bug: A node accepts hints between its removal and its exit.
+# proof: engine/node/reshape.c
+# - node->is_absent = true; /* requests from before may still choose it as a fallback */
+# scenario: itself by lost_writes
 name: removed_node_takes_a_hint
 duration: 7s
 converge_within: 120s

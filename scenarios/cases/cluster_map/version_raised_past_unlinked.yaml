@@ -1,6 +1,12 @@
 # All members have the new program, but one is down when the operator asks to raise the version.
 # The others cannot know which program it will start with.
-# proof: tests/planted/version_raised_past_unlinked.patch
+#
+# The bug: The cluster version is raised although a member is not linked, so one that runs the older
+# program is shut out when it returns.
+# proof: engine/node/shape/cluster_version.c
+# - if (spoken >= map->protocol || (spoken == 0 && is_away))
+# + if (spoken >= map->protocol || spoken == 0 || is_away)
+# scenario: itself by map_changes
 name: version_raised_past_unlinked
 duration: 6s
 cluster:

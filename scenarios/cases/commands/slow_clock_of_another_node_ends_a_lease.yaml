@@ -1,6 +1,11 @@
 # The owner n3 has an exact clock. Only n1, which passes requests on, is behind. If n1 turned the
 # lifetime into a deadline, its clients' leases would be over at once.
-# proof: tests/planted/lease_by_the_forwarders_clock.patch
+#
+# The bug: The node that forwards a command turns its lifetime into a deadline.
+# proof: engine/node/client/commands/command_call.c
+# - return node_weaker_keyspace_of(session->node, key)->linearizable;
+# + return node_weaker_keyspace_of(session->node, key)->linearizable && key.size == 0;
+# scenario: linearizable/lease_by_the_owners_clock by linearizability
 name: slow_clock_of_another_node_ends_a_lease
 duration: 5s
 cluster:

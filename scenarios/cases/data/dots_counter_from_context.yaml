@@ -3,7 +3,11 @@
 # Made by dunlin-sim shrink from scenarios/disks/clean_stop_dots.yaml, seed 1. It failed by a check
 # of the engine: check failed: 0 < added.first && added.first <= added.last
 # (engine/data/version_vector.c:93)
-# proof: tests/planted/dots_counter_from_context.patch
+# proof: engine/data/object/object.c
+# - return OBJECT_FULL; if (!leaves_few(object, write, minted, context, false))
+# + return OBJECT_FULL; if (context != NULL) minted.counter = vector_counter(context, actor) + 1; if
+# + (!leaves_few(object, write, minted, context, false))
+# scenario: disks/clean_stop_dots by convergence check
 name: dots_counter_from_context
 duration: 111300us
 converge_within: 60s

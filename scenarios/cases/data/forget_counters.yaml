@@ -4,7 +4,16 @@
 # Made by dunlin-sim shrink from scenarios/family/doomstone.yaml, seed 1. It failed by
 # replica_monotone: n2 held #4 of k3, and holds neither it nor what superseded it any more, but
 # nothing
-# proof: tests/planted/forget_counters.patch
+# proof: engine/data/object/object.c
+# - counter = counter + 1 > counter_least ? counter + 1 : counter_least;
+# + (void)counter_least; counter++;
+# proof: engine/node/replica/gc/horizon_progress.c
+# - struct timestamp reached = horizon_of(node);
+# + struct timestamp reached = horizon_of(node); reaper_kick(node);
+# proof: engine/node/replica/gc/reaper.c
+# - return horizon_removal_limit(&node->replica->horizon);
+# + return (struct timestamp){node->clock.last.value - (UINT64_C(1000) << TIMESTAMP_LOGICAL_BITS)};
+# scenario: family/doomstone by replica_monotone lost_concurrency check
 name: forget_counters
 duration: 12600ms
 cluster: {nodes: 4, request_timeout: 200ms, anti_entropy_interval: 300ms, keyspace: {dw: 0}}

@@ -3,7 +3,12 @@
 # Made by dunlin-sim shrink from scenarios/concurrent_writers.yaml, seed 2. It failed by
 # lost_concurrency: write #1 to k1 (acknowledged at 0.006215 s) is gone, and #2, whose writer had
 # not seen it, is there alone
-# proof: tests/planted/merge_drops_concurrent.patch
+# proof: engine/data/object/object.c
+# - bool superseded = order < 0 ? covers_next(&known_right, sibling->dot) : order > 0 ?
+# - covers_next(&known_left, sibling->dot) : false;
+# + bool superseded = order < 0 ? covers_next(&known_right, sibling->dot) : order > 0 ?
+# + (covers_next(&known_left, sibling->dot) || left->sibling_count > 0) : false;
+# scenario: concurrent_writers by lost_concurrency replica_monotone regular_reads
 name: merge_drops_concurrent
 duration: 34ms
 converge_within: 60s

@@ -2,7 +2,11 @@
 #
 # Made by dunlin-sim shrink from scenarios/racks.yaml, seed 1. It failed by placement: the 3
 # copies of k1 lie on 2 racks, and could lie on 3
-# proof: tests/planted/place_racks_ignored.patch
+# proof: engine/data/ring.c
+# - int class = new_datacentre ? FIRST_OF_DATACENTRE : new_rack ? FIRST_OF_RACK : NEITHER;
+# + int class = new_datacentre ? FIRST_OF_DATACENTRE : new_rack && size == 0 ? FIRST_OF_RACK :
+# + NEITHER;
+# scenario: racks by placement
 name: place_racks_ignored
 duration: 100400us
 cluster:

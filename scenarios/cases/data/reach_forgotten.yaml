@@ -1,33 +1,20 @@
 # A write with a context forgets what the blind writes that it supersedes had taken the place of.
-#
-# Made by dunlin-sim shrink from scenarios/expiry/two_ways_to_delete.yaml, seed 5. It failed by
-# regular_reads: a read of k4 that began at 0.086600 s gave #1 and missed delete #2, which had
-# been acknowledged at 0.061260 s
-# proof: tests/planted/reach_forgotten.patch
+# proof: engine/data/object/object.c
+# - return timestamp_earlier(reach, (struct timestamp){write->at.value - 1});
+# + return (struct timestamp){reach.value == 1};
+# scenario: cases/checker/merge_drops_a_superseded_tombstone by regular_reads
 name: reach_forgotten
-duration: 87ms
+seed_offset: 19
+duration: 2s
 cluster:
-  nodes: 2
-  keyspace: {n: 2, w: 1, sloppy: false, dw: 0}
+  nodes: 3
+  partitions: 1
+  keyspace: {n: 3, r: 1, w: 1, sloppy: false, dw: 0}
   read_repair: false
-  store: {log_segment: 256KiB}
+network: {link: {latency: 1ms..60ms}}
 clients:
-  - {name: plain, count: 1}
-  - {name: causal, count: 1}
-operations:
-  - {at: 20ms, client: plain1, set: k4}
-  - {at: 60ms, client: plain1, node: n2, remove: k4}
-  - {at: 70ms, client: causal1, node: n1, delete: k4}
-  - {at: 86ms, client: causal1, read: k4}
+  - {count: 8, nodes: "n1 n3", node: any, keys: 1, context: last, think_time: 1ms..10ms,
+     mix: {put: 3, delete: 2, set: 1, remove: 2, read: 1}}
 faults:
-  - {at: 20ms, kind: crash, nodes: n2, for: 10ms}
-  - {at: 59ms, kind: crash, nodes: n1, for: 1ms}
-disk:
-  write_latency: {low: 50us}
-  unsynced: lost
-  read_latency: {low: 100us}
-  sync_latency: {low: 1ms}
-network: {link: {latency: {low: 300us}}}
-reaches:
-  - {figure: writes, at_least: 3}
-  - {figure: restarts, at_least: 2}
+  - {at: 500ms, for: 1500ms, kind: partition, groups: [n2, rest]}
+expect: {activity: off}

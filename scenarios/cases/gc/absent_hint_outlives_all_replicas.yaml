@@ -3,7 +3,7 @@
 # proof: engine/node/replica/gc/keepers.c
 # - if (list->all.items[i].from <= period)
 # + if (false)
-# proof: tests/planted/absent_hints_not_awaited.patch
+# proof: case absent_member_keeps_the_last_copy
 name: absent_hint_outlives_all_replicas
 duration: 13557ms
 converge_within: 120s

@@ -1,6 +1,11 @@
 # While n5 is dead, the links of n1 fail and writes miss a replica. Only the next anti-entropy
 # session brings them, so no round may end before that.
-# proof: tests/planted/absent_round_without_sessions.patch
+#
+# The bug: A partition's round counts anti-entropy sessions from before it began.
+# proof: engine/node/replica/gc/partition_horizon.c
+# - waits |= (set->sharing >> place & 1) != 0 && replica->synced_step < begun;
+# + waits |= (set->sharing >> place & 1) != 0 && replica->synced_step == 0;
+# scenario: itself by lost_writes convergence
 name: absent_member_and_a_missed_write
 duration: 24s
 cluster:

@@ -1,6 +1,12 @@
 # n4 dies with hints, and their keys are then deleted. Those tombstones must stay until it is back:
 # damage makes every replica forget what it knew, and nothing else would reject the hints.
-# proof: tests/planted/absent_keeper_not_awaited.patch
+#
+# The bug: A partition collects although a dead member keeps hints of its deleted values.
+# proof: engine/node/replica/gc/keepers.c
+# - if (list->all.items[i].from <= period)
+# + if (list->all.items[i].from <= period &&
+# + !node->replica->trust.peers[list->all.items[i].member].is_dead)
+# scenario: itself by write_order
 name: absent_member_keeps_deleted_values
 duration: 17s
 cluster:

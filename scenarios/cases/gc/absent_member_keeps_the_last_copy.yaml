@@ -1,6 +1,15 @@
 # Writes reach one replica and a hint on n4. Then n4 dies and n1 loses its disk, so the hints are
 # the last copies. Deletes go on, but the partition must not collect before n4 is back.
-# proof: tests/planted/absent_hints_not_awaited.patch
+#
+# The bug: A replica that has lost data counts as cleared without asking dead members for their
+# hints.
+# proof: engine/node/replica/gc/clearance.c
+# - bool *is_asked = memory_allocate_zeroed(node->member_places, sizeof *is_asked);
+# + bool *is_asked = memory_allocate_zeroed(node->member_places, sizeof *is_asked); for (uint32_t
+# + place = clearance->awaited.count; place-- > 0;) { if
+# + (node->replica->trust.peers[clearance->awaited.items[place].member].is_dead)
+# + cease_to_await(node, place); }
+# scenario: itself by lost_writes
 name: absent_member_keeps_the_last_copy
 duration: 16s
 cluster:

@@ -1,6 +1,12 @@
 # The watermark passes a cutoff seconds after it was noted. The node has the updates only up to the
 # time of day that it noted then.
-# proof: tests/planted/cutoff_taken_when_passed.patch
+#
+# The bug: The cutoff of expiry takes the time of day at which it passes, so a replica removes a key
+# whose deadline was extended without it.
+# proof: engine/node/replica/gc/expiry.c
+# - pass(expiry, &expiry->pending);
+# + pass(expiry, &expiry->pending); expiry->passed.wall = slowest;
+# scenario: itself by expiry
 name: cutoff_taken_when_passed
 duration: 34ms
 converge_within: 366s

@@ -1,6 +1,18 @@
 # Tables of n1 rot while it is cut off, after it has known all writes. Its earlier sessions prove
 # nothing until the partition is repaired.
-# proof: tests/planted/damaged_partition_known.patch
+#
+# The bug: A node raises what it knows also for a partition that is out of sync, so what a damaged
+# disk has lost counts as deleted, everywhere. --- a/engine/node/replica/gc/horizon_progress.c +++
+# b/engine/node/replica/gc/horizon_progress.c @@ -121,7 +121,7 @@ static void know(struct node
+# *node) { CHECK(store_durable(node->store) >= horizon->learned_sequence); horizon->learned =
+# (struct timestamp){0}; for (uint16_t partition = 0; partition < node->config.partition_count;
+# partition++) { - if (replica_may(node, DUTY_WATERMARK, partition, NULL)) + if
+# (!recount_is_due(node, partition)) horizon_know_partition(node, partition, learned); }
+# horizon->known_least = horizon_least_known(node, learned);
+# proof: engine/node/replica/gc/horizon_progress.c
+# - if (replica_may(node, DUTY_WATERMARK, partition, NULL))
+# + if (!recount_is_due(node, partition))
+# scenario: itself by check
 name: damaged_partition_known
 duration: 9s
 cluster:

@@ -3,7 +3,7 @@
 #
 # Made by dunlin-sim shrink from scenarios/repair/recount_under_load.yaml, seed 1. It failed by
 # lost_writes: write #1 to k2 was acknowledged at 3.803640 s and is gone, and nothing superseded it
-# proof: tests/planted/damaged_partition_known.patch
+# proof: case damaged_partition_known
 name: forget_own_loss
 seed_offset: 31
 duration: 4640ms

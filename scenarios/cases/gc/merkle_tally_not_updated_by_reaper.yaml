@@ -3,7 +3,10 @@
 # Made by dunlin-sim shrink from scenarios/family/trees_differ_by_expiry.yaml, seed 1. It failed by
 # convergence: the cluster did not converge within 120.000 s after the last fault: n1 and n2 have
 # different trees over partition 17
-# proof: tests/planted/merkle_tally_not_updated_by_reaper.patch
+# proof: engine/node/replica/gc/reaper.c
+# - batch->tally.digest = digest ^ rest_digest;
+# + batch->tally.digest = 0 * (digest ^ rest_digest);
+# scenario: family/trees_differ_by_expiry by convergence
 name: merkle_tally_not_updated_by_reaper
 duration: 3201ms
 cluster: {nodes: 2, request_timeout: 200ms, anti_entropy_interval: 300ms, keyspace: {dw: 0}}

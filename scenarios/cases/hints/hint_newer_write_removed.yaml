@@ -3,7 +3,11 @@
 # Made by dunlin-sim shrink from scenarios/repair/hints_in_flight.yaml, seed 1. It failed by
 # convergence: the cluster did not converge within 60.000 s after the last fault: n3 and n4 have
 # different trees over partition 33; their owners differ on k4
-# proof: tests/planted/hint_newer_write_removed.patch
+# proof: engine/node/repair/hints/handoff_settle.c
+# - return status; struct hint_facts facts = facts_of(node, hint, status, value);
+# + return status; hint->slot->hash = hash64(value); struct hint_facts facts = facts_of(node, hint,
+# + status, value);
+# scenario: repair/hints_in_flight by convergence
 name: hint_newer_write_removed
 duration: 4620ms
 converge_within: 60s

@@ -3,7 +3,13 @@
 # Made by dunlin-sim shrink from scenarios/repair/hint_delivery_crash.yaml, seed 1. It failed by
 # convergence: the cluster did not converge within 60.000 s after the last fault: n2 and n3 have
 # different trees over partition 62
-# proof: tests/planted/hint_removed_before_durable.patch
+# proof: engine/node/repair/hints/handoff_replica.c
+# - .flags = PEER_FLAG_DURABLE,
+# + .flags = 0,
+# proof: engine/node/repair/hints/handoff_replica.c
+# - bool has_it = message->status == PEER_OK && (message->flags & PEER_FLAG_DURABLE) != 0;
+# + bool has_it = message->status == PEER_OK;
+# scenario: repair/hint_delivery_crash by convergence
 name: hint_removed_before_durable
 duration: 301400us
 converge_within: 60s

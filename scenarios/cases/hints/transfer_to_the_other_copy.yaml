@@ -1,6 +1,11 @@
 # n1 leaves with a hint for the full n3. If it gives that only to n2, which has the write's other
 # copy, the loss of n2's disk takes both.
-# proof: tests/planted/transfer_to_the_other_copy.patch
+#
+# The bug: One holder of a transferred hint is enough, even the replica that has the other copy.
+# proof: engine/node/repair/hints/hint_copies.c
+# - return hosts + !has_replica >= min_u32(place.keyspace->before.w, place.after);
+# + return hosts + 1 + has_replica >= min_u32(place.keyspace->before.w, place.after);
+# scenario: itself by lost_writes
 name: transfer_to_the_other_copy
 seed_offset: 63
 duration: 5920653807ns

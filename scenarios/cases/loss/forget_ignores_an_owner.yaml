@@ -3,7 +3,10 @@
 # Made by dunlin-sim shrink from scenarios/expiry/forgotten_when_all_know.yaml, seed 1. It failed by
 # replica_monotone: n5 held #2 of k161, and holds neither it nor what superseded it any more, but
 # nothing
-# proof: tests/planted/forget_ignores_an_owner.patch
+# proof: engine/node/replica/loss/trust_rules.c
+# - if (peer->shares && (*last == MEMBER_NONE || peer->synced_promise.value < least.value)) {
+# + if (peer->shares && (*last == MEMBER_NONE || peer->synced_promise.value > least.value)) {
+# scenario: expiry/forgotten_when_all_know by check lost_concurrency lost_writes replica_monotone
 name: forget_ignores_an_owner
 duration: 1320ms
 converge_within: 90s

@@ -3,7 +3,9 @@
 # Made by dunlin-sim shrink from scenarios/topology/leaver_has_the_last_copy.yaml, seed 1. It failed
 # by convergence: the cluster did not converge within 60.000 s after the last fault: n4 and n3 have
 # different trees over partition 46; their owners differ on k25
-# proof: tests/planted/leaver_not_compared.patch
+# proof: engine/node/replica/loss/trust_rules.c
+# - if (set->loses_copies) return TRUST_REPLICAS_LEAVE;
+# scenario: topology/leaver_has_the_last_copy
 name: leaver_not_compared
 duration: 1100300us
 converge_within: 60s

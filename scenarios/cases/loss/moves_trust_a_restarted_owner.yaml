@@ -1,6 +1,12 @@
 # n2 loses an unsynced write with its power, and starts again with sync: always. n1 has the other
 # copy and is dead. No commit may give it up.
-# proof: tests/planted/moves_trust_a_restarted_owner.patch
+#
+# The bug: A start judges by its own sync setting whether the last life has lost writes.
+# proof: engine/node/replica/loss/trust_events.c
+# - trust->has_restarted = trust->may_have_lost_writes = !store_was_born(node->store);
+# + trust->has_restarted = trust->may_have_lost_writes = !store_was_born(node->store);
+# + trust->may_have_lost_writes &= node->config.store.sync != STORE_SYNC_ALWAYS;
+# scenario: topology/power_loss_is_remembered by lost_writes
 name: moves_trust_a_restarted_owner
 duration: 2135100us
 cluster:

@@ -3,7 +3,14 @@
 # Made by dunlin-sim shrink from scenarios/family/move_begun_again.yaml, seed 2. It failed by
 # regular_reads: a read of k3 that began at 2.920000 s gave nothing and missed write #1, which had
 # been acknowledged at 1.202530 s
-# proof: tests/planted/moves_trusted_when_begun_again.patch
+# proof: engine/node/replica/loss/trust.c
+# - if (!stayed || next.replicas.self == 0) {
+# + if (false && (!stayed || next.replicas.self == 0)) {
+# proof: engine/node/replica/loss/trust.c
+# - if (is_alone(&next) || (why == TRUST_HINTS_LEAVE && next.debt != TRUST_OK))
+# + if (is_alone(&next) || (why == TRUST_HINTS_LEAVE && next.debt != TRUST_OK)) return; if (next.gap
+# + == TRUST_OK)
+# scenario: family/move_begun_again
 name: moves_trusted_when_begun_again
 duration: 2923ms
 cluster:

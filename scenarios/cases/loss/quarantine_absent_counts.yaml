@@ -3,7 +3,11 @@
 # Made by dunlin-sim shrink from scenarios/disks/damaged_replica_reads.yaml, seed 1. It failed by
 # stale_reads: a read of k8 gave nothing and missed write #1, which had been acknowledged before it
 # began
-# proof: tests/planted/quarantine_absent_counts.patch
+# proof: engine/node/replica/loss/trust.c
+# - if (is_alone(&next))
+# + if (is_alone(&next) || why == TRUST_DAMAGED)
+# scenario: disks/damaged_replica_reads by stale_reads regular_reads
+# scenario: family/old_value_entrenched
 name: quarantine_absent_counts
 seed_offset: 10
 duration: 1038265128ns

@@ -3,7 +3,11 @@
 # Made by dunlin-sim shrink from scenarios/disks/damaged_replica_reads.yaml, seed 1. It failed by
 # stale_reads: a read of k55 gave nothing and missed write #1, which had been acknowledged before
 # it began
-# proof: tests/planted/quarantine_healed_by_one.patch
+# proof: engine/node/replica/loss/trust.c
+# - if (!trust_must_sync(trust, partition) || trust_awaited(trust, partition) != 0)
+# + if (!trust_must_sync(trust, partition) || (trust_awaited(trust, partition) != 0 &&
+# + trust->partitions[partition].synced == 0))
+# scenario: disks/damaged_replica_reads by stale_reads regular_reads
 name: quarantine_healed_by_one
 duration: 1350ms
 converge_within: 60s

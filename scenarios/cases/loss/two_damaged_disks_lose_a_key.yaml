@@ -1,7 +1,13 @@
 # n1 loses its disk, and n2 finds bit rot while n1 fetches its keys. That session must not count:
 # n1 would take over what n2 knew at its start, without the keys that n2 has lost since. It would
 # then discard those as deleted, and the removal would spread to n3, whose disk is intact.
-# proof: tests/planted/two_damaged_disks_lose_a_key.patch
+#
+# The bug: A session counts although the peer lost data during it, so a node adopts knowledge
+# without the keys.
+# proof: engine/node/replica/loss/trust.c
+# - peer->generation = GENERATION_VOID;
+# + (void)GENERATION_VOID;
+# scenario: itself by replica_monotone lost_writes
 name: two_damaged_disks_lose_a_key
 seed_offset: 16
 duration: 5s

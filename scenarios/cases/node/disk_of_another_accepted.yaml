@@ -2,7 +2,11 @@
 #
 # Made by dunlin-sim shrink from scenarios/disks/disks_swapped.yaml, seed 1. It failed by figures:
 # halts of the run is 0, and at least 2 is expected
-# proof: tests/planted/disk_of_another_accepted.patch
+# proof: engine/node/node_start_life.c
+# - if (bytes_equal(life.name, node->config.name) && bytes_equal(life.cluster,
+# - node->config.cluster))
+# + if (life.name.size == node->config.name.size && bytes_equal(life.cluster, node->config.cluster))
+# scenario: disks/disks_swapped by figures
 name: disk_of_another_accepted
 duration: 3800390us
 converge_within: 60s

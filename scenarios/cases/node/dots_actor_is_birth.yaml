@@ -3,7 +3,10 @@
 # Made by dunlin-sim shrink from scenarios/family/node_id_collision.yaml, seed 3. It failed by
 # lost_concurrency: write #1 to k0 (acknowledged at 0.013750 s) is gone, and #3, whose writer had
 # not seen it, is there alone
-# proof: tests/planted/dots_actor_is_birth.patch
+# proof: engine/node/node_start_life.c
+# - node->identity.actor = actor_new((struct wall_time){node->identity.incarnation}, random);
+# + node->identity.actor = actor_new((struct wall_time){node->identity.incarnation}, random & 0);
+# scenario: family/node_id_collision by lost_concurrency replica_monotone
 name: dots_actor_is_birth
 duration: 20ms
 cluster: {nodes: 2, keyspace: {dw: 0}}

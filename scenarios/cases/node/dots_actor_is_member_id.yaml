@@ -2,7 +2,11 @@
 #
 # Made by dunlin-sim shrink from scenarios/disks/unclean_crash_dots.yaml, seed 1. It failed by
 # replica_monotone: n1 held #1 of k0, and holds neither it nor what superseded it any more
-# proof: tests/planted/dots_actor_is_member_id.patch
+# proof: engine/node/node_start_life.c
+# - node->identity.actor = actor_new((struct wall_time){node->identity.incarnation}, random);
+# + (void)random; node->identity.actor = node->member_ids[node->self];
+# scenario: disks/unclean_crash_dots by lost_concurrency replica_monotone write_order
+# scenario: family/actor_amnesia
 name: dots_actor_is_member_id
 duration: 4208ms
 converge_within: 60s

@@ -4,7 +4,10 @@
 # Made by dunlin-sim shrink from scenarios/disks/damaged_dots.yaml, seed 1. It failed by
 # lost_concurrency: write #1 to c0 (acknowledged at 0.013284 s) is gone, and #2, whose writer had
 # not seen it, is there alone
-# proof: tests/planted/dots_actor_kept_after_damage.patch
+# proof: engine/node/node.c
+# - if (find == HEALING_FINDS_DOTS)
+# + if (find == HEALING_FINDS_DOTS && false)
+# scenario: disks/damaged_dots by lost_concurrency lost_writes convergence replica_monotone
 name: dots_actor_kept_after_damage
 seed_offset: 75
 duration: 4040ms

@@ -1,6 +1,6 @@
 # A disk that was closed cleanly is put back to an older state, and no other node is there to tell.
 # Its next write to the key must not claim to supersede the one that it has lost.
-# proof: tests/planted/dots_actor_is_member_id.patch
+# proof: case dots_actor_is_member_id
 # proof: engine/node/replica/replica_mint.c
 # - leave_gap(node, place, object, old_digest);
 # + {}

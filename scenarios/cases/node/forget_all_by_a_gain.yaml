@@ -1,7 +1,14 @@
 # Made by dunlin-sim shrink from scenarios/expiry/gainer_refuses_ghosts.yaml, seed 1. It failed by
 # write_order: #1 is there under o:1, although delete #2 came after it: begun at 0.100600 s, when
 # #1 had ended, and acknowledged at 0.101925 s
-# proof: tests/planted/forget_all_by_a_gain.patch
+#
+# The bug: An owner that gains keys of a partition forgets what it knew of the others: deleted
+# values return.
+# proof: engine/node/holdings.c
+# - enum trust_reason debt = trust_debt_of_move(trust, i, map->next_keyspace_count > 0);
+# + enum trust_reason debt = trust_debt_of_move(trust, i, map->next_keyspace_count > 0); if (debt ==
+# + TRUST_NEW_KEYS && map->partitions[i].since > former) gc_on_loss(node, i);
+# scenario: expiry/gainer_refuses_ghosts
 name: forget_all_by_a_gain
 duration: 1291500us
 cluster:

@@ -3,7 +3,11 @@
 # Made by dunlin-sim shrink from scenarios/hint_survives_crash.yaml, seed 1. It failed by
 # convergence: the cluster did not converge within 60.000 s after the last fault: n2 and n3 have
 # different trees over partition 62
-# proof: tests/planted/hints_forgotten_at_restart.patch
+# proof: engine/node/node_start.c
+# - hints_count(node, member, 0, size); if (!is_self(node, member)) hints_came(node, member);
+# + (void)size;
+# scenario: hint_survives_crash by convergence
+# scenario: family/fallback_restarted
 name: hints_forgotten_at_restart
 duration: 120400us
 converge_within: 60s

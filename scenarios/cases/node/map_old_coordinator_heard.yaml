@@ -2,7 +2,10 @@
 #
 # n4 is removed while it is cut off. When its link to n2 returns, the new map takes longer than its
 # requests. It coordinates a write every 100 ms, so that one of them falls into that gap.
-# proof: tests/planted/map_old_coordinator_heard.patch
+# proof: engine/node/peer_dispatch.c
+# - node->history != NULL && message->map < node->map &&
+# + false && node->history != NULL && message->map < node->map &&
+# scenario: family/stale_coordinator
 name: map_old_coordinator_heard
 duration: 7930ms
 cluster:

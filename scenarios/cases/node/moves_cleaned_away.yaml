@@ -3,7 +3,13 @@
 # Made by dunlin-sim shrink from scenarios/family/cleanup_while_moving.yaml, seed 1. It failed by
 # regular_reads: a read of k45 that began at 1.770600 s gave nothing and missed write #1, which
 # had been acknowledged at 0.103750 s
-# proof: tests/planted/moves_cleaned_away.patch
+# proof: engine/node/holdings.c
+# - if (leftovers_are_released(node, partition))
+# + if (true)
+# proof: engine/node/holdings.c
+# - if (owned && set.self == 0)
+# + if (owned && (set.self & set.current) == 0)
+# scenario: family/cleanup_while_moving
 name: moves_cleaned_away
 duration: 1771ms
 cluster:

@@ -1,7 +1,17 @@
 # n1 is put back to a disk from before n2 joined. By that map it is the only replica, so its copy
 # counts and it knows all writes. It must give that up when it learns of the move that it has
 # missed, or it reads k3 as absent, and may discard as deleted what n2 has.
-# proof: tests/planted/rolled_back_sole_owner_discards.patch
+#
+# The bug: A node that has missed a move keeps its copy in sync, and what it knew by its old map.
+# --- a/engine/node/holdings.c +++ b/engine/node/holdings.c @@ -147,8 +147,6 @@ static void
+# follow(struct node *node, const struct map_contents *map, uint64_t f bool missed = owned &&
+# has_missed_move(&was, &set, map->is_joint); MARK_IF(node, missed || (owned && !stayed),
+# OWNERSHIP_INTERRUPTED); trust_replicas_changed(trust, partition, stayed); - if (missed) -
+# replica_note_loss(node, LOSS_MISSED_MOVE, partition); if (replica_holes(node)->is_restored)
+# miss_keys_beyond_backup(node, partition, was.owned); changes->has_any = true;
+# proof: engine/node/holdings.c
+# - if (missed) replica_note_loss(node, LOSS_MISSED_MOVE, partition);
+# scenario: itself by figures watermark regular_reads
 name: rolled_back_sole_owner_discards
 duration: 8233025839ns
 converge_within: 222s

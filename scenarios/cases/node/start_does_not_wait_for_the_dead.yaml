@@ -2,7 +2,10 @@
 #
 # Made by dunlin-sim shrink from scenarios/disks/power_returns.yaml, seed 1. It failed by figures:
 # writes_refused of the run is 1, and at most 0 is expected
-# proof: tests/planted/start_does_not_wait_for_the_dead.patch
+# proof: engine/node/opening.c
+# - return away == 0 || node_serves_all(node);
+# + return away < node->config.member_count;
+# scenario: topology/first_one_back by figures
 name: start_does_not_wait_for_the_dead
 duration: 70ms
 converge_within: 60s

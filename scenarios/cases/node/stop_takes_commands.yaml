@@ -2,7 +2,10 @@
 #
 # Written directly, not by shrink. n1 stops while a write waits for the disks. It must not begin the
 # second write, which comes on a connection that is open already.
-# proof: tests/planted/stop_takes_commands.patch
+# proof: engine/node/stopping.c
+# - stop_clients(node);
+# + (void)stop_clients;
+# scenario: topology/nobody_refused by figures check
 name: stop_takes_commands
 duration: 2s
 cluster: {nodes: 3, store: {sync: always}, keyspace: {dw: 0}}

@@ -1,6 +1,12 @@
 # The others collect without n4. Then n1 loses its disk and meets only n4, and both clocks are late.
 # By the floor of n4 it would mint writes that the other replicas take for deleted.
-# proof: tests/planted/absent_floor_of_any_member.patch
+#
+# The bug: An emptied replica mints by the floor of a member that was away while its partition
+# collected.
+# proof: engine/node/peers/write_floor.c
+# - return has_heard_all;
+# + return has_heard_all || node->identity.is_valid;
+# scenario: itself by lost_writes
 name: absent_member_has_an_old_floor
 duration: 14s
 cluster:

@@ -1,6 +1,6 @@
 # Two empty nodes with late clocks meet only each other. They could form a quorum, but the third
 # owner would discard what they write, so they must refuse.
-# proof: tests/planted/floor_not_awaited.patch
+# proof: case floor_not_awaited
 name: floor_two_empty_nodes
 duration: 9s
 cluster:

@@ -1,6 +1,9 @@
 # A link on which a living member does not answer is kept for too long: requests fail although
 # nothing is wrong any more.
-# proof: tests/planted/link_silent_kept.patch
+# proof: engine/node/peers/peer.c
+# - instant_after(node->now, node->config.suspect_after_min));
+# + instant_after(node->now, node->config.dead_after));
+# scenario: repair/silent_links by availability margins
 name: link_silent_kept
 duration: 12s
 cluster: {nodes: 3, keyspace: {dw: 0}}

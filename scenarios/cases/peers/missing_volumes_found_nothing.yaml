@@ -1,5 +1,10 @@
 # All nodes restart without their volumes. They serve nothing, and go on when the volumes return.
-# proof: tests/planted/empty_nodes_found_unmarked.patch
+#
+# The bug: Empty nodes that have all met found a cluster, although none has the founding mark.
+# proof: engine/node/peers/gate.c
+# - (node->identity.is_marked && write_floor_has_heard_all(node) &&
+# + (write_floor_has_heard_all(node) &&
+# scenario: drawn/drawn_operators itself by founding
 name: missing_volumes_found_nothing
 duration: 6s
 cluster: {nodes: 3, partitions: 4}

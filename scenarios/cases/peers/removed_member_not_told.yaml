@@ -3,7 +3,10 @@
 # Made by dunlin-sim shrink from scenarios/topology/removed_while_away.yaml, seed 3. It failed by
 # convergence: the owners of every key agree, but DBSIZE of all nodes together is 2, and there are
 # 1 keys
-# proof: tests/planted/removed_member_not_told.patch
+# proof: engine/node/peers/greeting.c
+# - if (is_ours && !was_removed)
+# + if (is_ours && (!was_removed || true))
+# scenario: topology/removed_while_away by convergence
 name: removed_member_not_told
 duration: 6800ms
 cluster:

@@ -2,7 +2,10 @@
 #
 # Made by dunlin-sim shrink from scenarios/quorums/each_quorum.yaml, seed 1. It failed by figures:
 # availability_permille of during is 1000, and at most 0 is expected
-# proof: tests/planted/centres_each_is_local.patch
+# proof: engine/node/core/quorum.c
+# - where == QUORUM_EACH || (where == QUORUM_LOCAL && centre == own_centre(plan, places));
+# + where != QUORUM_ANYWHERE && centre == own_centre(plan, places);
+# scenario: quorums/each_quorum by figures
 name: centres_each_is_local
 duration: 110ms
 converge_within: 60s

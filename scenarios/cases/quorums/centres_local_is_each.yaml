@@ -3,7 +3,10 @@
 # Made by dunlin-sim shrink from scenarios/quorums/local_quorums.yaml, seed 1. It failed by
 # availability: nothing has been wrong for 30.200 s, and requests still fail through n1, a read:
 # -UNAVAILABLE too few replicas can be reached: too few in data centre west
-# proof: tests/planted/centres_local_is_each.patch
+# proof: engine/node/core/quorum.c
+# - where == QUORUM_EACH || (where == QUORUM_LOCAL && centre == own_centre(plan, places));
+# + where == QUORUM_EACH || (where == QUORUM_LOCAL && centre < plan->centres.count);
+# scenario: quorums/local_quorums by availability figures
 name: centres_local_is_each
 duration: 11ms
 converge_within: 60s

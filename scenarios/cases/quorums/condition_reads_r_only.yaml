@@ -1,5 +1,11 @@
 # With r: 1 the first replica's own answer is enough for INCR, and not for SET NX without a ballot.
-# proof: tests/planted/condition_reads_r_only.patch
+#
+# The bug: A conditional write reads a majority only where data centres have quorums, so with r: 1
+# an owner that missed a granted SET NX grants it again.
+# proof: engine/node/core/quorum.c
+# - if (wished->needs_majority)
+# + if (wished->needs_majority && quorum->centres.count > 0)
+# scenario: itself by quorums
 name: condition_reads_r_only
 duration: 1s
 cluster:

@@ -1,7 +1,7 @@
 # Made by dunlin-sim shrink from scenarios/drawn/unlucky_node.yaml, seed 2046. It failed by
 # lost_writes: write #1 to other:3 was acknowledged at 0.121930 s and is gone, and nothing
 # superseded it
-# proof: tests/planted/map_deaf_leaver_ignored.patch
+# proof: case map_deaf_leaver_ignored
 name: dead_leaver_beside_a_lost_disk
 duration: 1700ms
 converge_within: 120s

@@ -1,6 +1,6 @@
 # A write is on n1 and, as a hint, on n3, which loses its disk and meets n1 again. Then n1 is cut
 # off and removed. It has compared with nobody, so the move must wait for it.
-# proof: tests/planted/map_deaf_leaver_ignored.patch
+# proof: case map_deaf_leaver_ignored
 name: dead_leaver_rested_on_a_lost_hint
 duration: 2140ms
 converge_within: 120s

@@ -1,6 +1,6 @@
 # A write is on n1 and, as a hint, on n2. n1 loses its disk and meets n2, which cannot deliver the
 # hint yet. Then n2 is cut off and removed: the move must wait for it.
-# proof: tests/planted/map_deaf_leaver_ignored.patch
+# proof: case map_deaf_leaver_ignored
 name: dead_leaver_was_seen_with_its_hint
 duration: 3140ms
 converge_within: 120s

@@ -1,7 +1,7 @@
 # Made by dunlin-sim shrink from scenarios/anything.yaml, seed 16226. It failed by
 # lost_concurrency: write #2 to k2 (acknowledged at 2.405801 s) is gone, and #1, whose writer had
 # not seen it, is there alone
-# proof: tests/planted/map_deaf_leaver_ignored.patch
+# proof: case map_deaf_leaver_ignored
 name: leaver_cut_off_with_w_1
 duration: 2421ms
 converge_within: 180s

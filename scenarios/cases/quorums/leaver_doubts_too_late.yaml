@@ -1,7 +1,7 @@
 # Made by dunlin-sim shrink from scenarios/drawn/leaver_and_its_hints.yaml, seed 807. It failed by
 # lost_writes: write #1 to k115 was acknowledged at 0.802930 s and is gone, and nothing superseded
 # it
-# proof: tests/planted/map_deaf_leaver_ignored.patch
+# proof: case map_deaf_leaver_ignored
 name: leaver_doubts_too_late
 duration: 4390ms
 cluster:

@@ -1,6 +1,6 @@
 # The keyspace has w = 2, but a client asks for one copy, on a node that is cut off and removed.
 # Then the others call that node dead. They must wait for it all the same.
-# proof: tests/planted/map_deaf_leaver_ignored.patch
+# proof: case map_deaf_leaver_ignored
 name: leaver_has_a_write_that_asked_for_one_copy
 duration: 5s
 cluster:

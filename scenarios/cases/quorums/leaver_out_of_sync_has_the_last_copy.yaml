@@ -1,6 +1,6 @@
 # A write is on n1, which is out of sync, and as a hint on a disk that is lost. n1 is removed while
 # it is cut off. When it returns, the move must wait until it has compared with the next replicas.
-# proof: tests/planted/map_deaf_leaver_ignored.patch
+# proof: case map_deaf_leaver_ignored
 name: leaver_out_of_sync_has_the_last_copy
 duration: 3920ms
 converge_within: 120s

@@ -1,7 +1,7 @@
 # Made by dunlin-sim shrink from scenarios/drawn/leaver_and_its_hints.yaml, seed 430. It failed by
 # lost_writes: write #2 to k478 was acknowledged at 0.603251 s and is gone, and nothing superseded
 # it
-# proof: tests/planted/map_deaf_leaver_ignored.patch
+# proof: case map_deaf_leaver_ignored
 name: lost_hints_raise_no_doubt
 duration: 2300ms
 cluster:

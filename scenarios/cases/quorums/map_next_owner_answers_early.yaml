@@ -3,7 +3,13 @@
 # Made by dunlin-sim shrink from scenarios/topology/former_owners_answer.yaml, seed 2. It failed by
 # regular_reads: a read of k59 that began at 2.301861 s gave nothing and missed write #1, which
 # had been acknowledged at 2.301260 s
-# proof: tests/planted/map_next_owner_answers_early.patch
+# proof: engine/node/core/quorum.c
+# - quorum->readers = site->is_joint ? sorted.will : sorted.was;
+# + quorum->readers = site->is_joint ? sorted.will : sorted.was | sorted.will;
+# proof: engine/node/core/moving.c
+# - list->readers = is_joint ? list->after : list->before;
+# + list->readers = is_joint ? list->after : list->owners;
+# scenario: topology/former_owners_answer by regular_reads
 name: map_next_owner_answers_early
 duration: 2310ms
 converge_within: 60s

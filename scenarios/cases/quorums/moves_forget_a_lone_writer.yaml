@@ -1,7 +1,7 @@
 # Made by dunlin-sim shrink from scenarios/topology/leaver_of_small_quorums.yaml, seed 5. It failed
 # by lost_writes: write #1 to k0 was acknowledged at 2.001865 s and is gone, and nothing superseded
 # it
-# proof: tests/planted/map_deaf_leaver_ignored.patch
+# proof: case map_deaf_leaver_ignored
 name: moves_forget_a_lone_writer
 duration: 2012ms
 cluster:

@@ -1,7 +1,7 @@
 # Made by dunlin-sim shrink from scenarios/topology/leaver_beside_a_lost_member.yaml, seed 1. It
 # failed by lost_writes: write #1 to k173 was acknowledged at 0.392930 s and is gone, and nothing
 # superseded it
-# proof: tests/planted/map_deaf_leaver_ignored.patch
+# proof: case map_deaf_leaver_ignored
 name: moves_forget_a_lost_owner
 duration: 2700ms
 cluster:

@@ -1,7 +1,7 @@
 # Made by dunlin-sim shrink from scenarios/topology/leaver_is_the_only_owner.yaml, seed 1. It failed
 # by lost_writes: write #1 to k0 was acknowledged at 0.121265 s and is gone, and nothing superseded
 # it
-# proof: tests/planted/map_deaf_leaver_ignored.patch
+# proof: case map_deaf_leaver_ignored
 name: moves_spare_the_only_owner
 duration: 2400ms
 cluster:

@@ -1,7 +1,7 @@
 # Made by dunlin-sim shrink from scenarios/topology/leaver_and_a_lost_disk.yaml, seed 1. It failed
 # by lost_writes: write #1 to k31 was acknowledged at 0.221930 s and is gone, and nothing superseded
 # it
-# proof: tests/planted/map_deaf_leaver_ignored.patch
+# proof: case map_deaf_leaver_ignored
 name: moves_trust_a_lost_copy
 duration: 2190ms
 cluster:

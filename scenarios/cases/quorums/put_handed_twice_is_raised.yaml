@@ -3,7 +3,12 @@
 # Made by dunlin-sim shrink from scenarios/quorums/write_handed_twice.yaml, seed 22. It failed by
 # regular_reads: a read of k3 that began at 0.290000 s gave #1 and missed delete #3, which had
 # been acknowledged at 0.157640 s
-# proof: tests/planted/order_strict_write_repeated.patch
+#
+# The bug: A strict write does not ask first, and is repeated like any other.
+# proof: engine/node/core/quorum.c
+# - return keyspace->strict && !keyspace->sloppy &&
+# + return keyspace->n == 0 && !keyspace->sloppy &&
+# scenario: quorums/strict_writers_overlap by linearizability
 name: put_handed_twice_is_raised
 duration: 290490373ns
 cluster: {checks_strict: false, nodes: 4, keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true, dw: 0}}

@@ -3,7 +3,11 @@
 # Made by dunlin-sim shrink from scenarios/majority_minority.yaml, seed 1. It failed by
 # regular_reads: a read of k7 that began at 0.025600 s gave nothing and missed write #1, which had
 # been acknowledged at 0.022530 s
-# proof: tests/planted/read_r_minus_one.patch
+# proof: engine/node/coordinator/quorum/quorum_round.c
+# - return quorum_count(slots) >= quorum->r && count_owners(round, slots) >= quorum->pr &&
+# + return slots != 0 && quorum_count(slots) + 1 >= quorum->r && count_owners(round, slots) >=
+# + quorum->pr &&
+# scenario: majority_minority by regular_reads
 name: read_r_minus_one
 duration: 27ms
 converge_within: 60s

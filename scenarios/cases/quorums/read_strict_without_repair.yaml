@@ -1,23 +1,36 @@
 # Strict reads with R + W = N + 1 answer without repairing first.
 #
-# Made by dunlin-sim shrink from scenarios/quorums/strict_reads.yaml, seed 1. It failed by
-# regular_reads: a read of k2 that began at 2.402416 s gave nothing and missed write #1, which an
-# earlier read had shown at 2.401815 s
-# proof: tests/planted/read_strict_without_repair.patch
+# Made from scenarios/quorums/strict_reads.yaml.
+# proof: engine/node/core/quorum.c
+# - return quorum->keyspace->config.strict && quorum_reads_meet_writes(quorum);
+# + return quorum->keyspace->config.strict && quorum_reads_meet_writes(quorum) && quorum->r +
+# + quorum->w > quorum->n + 1;
+# scenario: quorums/strict_reads by regular_reads
+# scenario: family/failed_write_vanishes
 name: read_strict_without_repair
-duration: 2404ms
+duration: 27ms
 converge_within: 60s
-cluster: {checks_strict: false, nodes: 3, keyspace: {sloppy: false, strict: true, dw: 0}, read_repair: false}
-network: {connection_timeout: 700ms, link: {latency: {low: 300us}}}
+cluster:
+  partitions: 1
+  nodes: 3
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false, strict: true}
+  store:
+    sync: always
+    log_segment: 256KiB
+    memtable: 2048
+    cache: 2048
+    block: 2048
+    compression: none
 clients:
-  - {name: reader, count: 1}
+  - {name: reader, count: 3}
   - {name: stuck_a, count: 1}
 operations:
-  - {at: 700ms, client: stuck_a1, node: n3, put: k2}
-  - {at: 2400ms, client: reader1, node: n3, read: k2}
-  - {at: 2400ms, client: reader1, read: k2}
-faults:
-  - {at: 1ms, kind: partition, for: 701ms, groups: [marked, "n1 n3 n2"], when: {mark: write_minted}}
-disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
+  - {at: 0, client: reader1, read: k3}
+  - {at: 0, client: stuck_a1, put: k3}
+  - {at: 25ms, client: reader1, read: k3}
+disk: {read_latency: {low: 10ms}}
 reaches:
+  - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 3}
+  - {figure: flushes, at_least: 1}
+seed_offset: 58

@@ -3,7 +3,16 @@
 # Made by dunlin-sim shrink from scenarios/quorums/writes_reach_all.yaml, seed 1. It failed by
 # agreement: owners differ at the end, and nothing had gone wrong: k0: n3 holds the same, n4 holds
 # the same, n2 holds the same, n1 holds something else
-# proof: tests/planted/write_last_owner_left_out.patch
+# proof: engine/node/coordinator/quorum/quorum_round.c
+# - bool quorum_round_covers(const struct quorum_round *round, uint32_t owner) {
+# + bool quorum_round_covers(const struct quorum_round *round, uint32_t owner) { if (owner + 1 ==
+# + round->quorum.n && round->quorum.n > round->quorum.w) return true;
+# proof: engine/node/coordinator/write_round.c
+# - uint32_t relays = open_slots(node, request);
+# + uint32_t relays = open_slots(node, request); struct round_slot *last =
+# + &request->round.slots[round->quorum.n - 1]; if (round->quorum.n > round->quorum.w &&
+# + !is_self(node, last->member)) quorum_round_set(&request->round, last, SLOT_UNASKED);
+# scenario: quorums/writes_reach_all by agreement figures
 name: write_last_owner_left_out
 duration: 13ms
 converge_within: 2s

@@ -2,7 +2,10 @@
 #
 # Made by dunlin-sim shrink from scenarios/quorums/primary_quorums.yaml, seed 1. It failed by
 # figures: availability_in_faults_permille of owners_write is 1000, and at most 400 is expected
-# proof: tests/planted/write_pw_ignored.patch
+# proof: engine/node/coordinator/quorum/quorum_round.c
+# - (quorum->pw > 0 && !quorum_meets_pw(quorum, (slots | more) & quorum_owners(quorum))))
+# + (more != 0 && !quorum_meets_pw(quorum, (slots | more) & quorum_owners(quorum))))
+# scenario: quorums/primary_quorums by figures
 name: write_pw_ignored
 duration: 420ms
 converge_within: 60s

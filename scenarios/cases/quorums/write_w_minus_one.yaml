@@ -3,7 +3,11 @@
 # Made by dunlin-sim shrink from scenarios/quorums/quorum_counts_copies.yaml, seed 1. It failed by
 # lost_concurrency: write #1 to copies:0 (acknowledged at 0.101865 s) is gone, and #2, whose
 # writer had not seen it, is there alone
-# proof: tests/planted/write_w_minus_one.patch
+# proof: engine/node/coordinator/quorum/quorum_round.c
+# - return answered(round) != 0 && would_meet_write(round, 0, round->own_sync == OWN_SYNC_DONE);
+# + struct quorum_round lax = *round; lax.quorum.w = (uint8_t)(lax.quorum.w - (lax.quorum.w > 1));
+# + return answered(round) != 0 && would_meet_write(&lax, 0, round->own_sync == OWN_SYNC_DONE);
+# scenario: quorums/quorum_counts_copies by lost_concurrency lost_writes
 name: write_w_minus_one
 duration: 116ms
 converge_within: 60s

@@ -2,7 +2,10 @@
 #
 # Made by dunlin-sim shrink from scenarios/disks/old_disk_old_hints.yaml, seed 1. It failed by
 # figures: stale_reads of the run is 1, and at most 0 is expected
-# proof: tests/planted/forget_read_takes_ghosts.patch
+# proof: engine/node/coordinator/read_repair.c
+# - object_drop_superseded(&received, &held, read->known); object_drop_superseded(&held, &received,
+# - known);
+# scenario: disks/old_disk_old_hints by figures
 name: forget_read_takes_ghosts
 duration: 3900280us
 converge_within: 90s

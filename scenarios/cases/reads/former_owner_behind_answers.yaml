@@ -1,7 +1,12 @@
 # Made by dunlin-sim shrink from scenarios/anything.yaml, seed 730019912. It failed by
 # regular_reads: a read of k0 that began at 3.427682 s gave nothing and missed write #1, which had
 # been acknowledged at 3.427681 s
-# proof: tests/planted/former_owner_behind_answers.patch
+#
+# The bug: The answer of a former owner that is a map behind counts in the place of a next owner's.
+# proof: engine/node/coordinator/read_round.c
+# - if ((status == PEER_OK || status == PEER_UNWRITTEN) && is_no_reader(round, slot)) {
+# + if (status == PEER_FAILED && is_no_reader(round, slot)) {
+# scenario: itself by regular_reads
 name: former_owner_behind_answers
 duration: 3429817102ns
 converge_within: 180s

@@ -1,6 +1,12 @@
 # A write is on n1 alone. A strict read repairs it, and the others die before the repair arrives.
 # The read must fail, or a later one would go back.
-# proof: tests/planted/lost_repair_counts_as_done.patch
+#
+# The bug: A strict read counts a repair as done when the link to its replica breaks, so it returns
+# a value that a later read misses.
+# proof: engine/node/coordinator/read_round.c
+# - return read_repair_take(request, member, false);
+# + return read_repair_take(request, member, true);
+# scenario: itself by quorums
 name: lost_repair_counts_as_done
 duration: 5s
 cluster:

@@ -3,7 +3,13 @@
 # Made by dunlin-sim shrink from scenarios/quorums/absence_needs_owners.yaml, seed 1. It failed by
 # false_absence: a read of k8 that began at 5.700620 s gave nothing, but 2 of its owners hold a
 # value that nobody deleted
-# proof: tests/planted/read_absent_by_stand_in.patch
+# proof: engine/node/coordinator/read_round.c
+# - bool keeps_nothing = !quorum_round_is_owner(round, slot) && payload.size == 0;
+# + bool keeps_nothing = false;
+# proof: engine/node/coordinator/read_round.c
+# - read_round_has_live_value(node, request);
+# + (read_round_has_live_value(node, request) || true);
+# scenario: quorums/absence_needs_owners by false_absence
 name: read_absent_by_stand_in
 duration: 5702ms
 converge_within: 60s

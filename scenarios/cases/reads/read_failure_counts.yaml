@@ -3,7 +3,10 @@
 # Made by dunlin-sim shrink from scenarios/quorums/strict_reads.yaml, seed 3. It failed by
 # regular_reads: a read of late:161 that began at 0.020509 s gave nothing and missed write #1, which
 # had been acknowledged at 0.013291 s
-# proof: tests/planted/read_failure_counts.patch
+# proof: engine/node/coordinator/read_round.c
+# - bool is_merged = merged == READ_IS_MERGED;
+# + bool is_merged = status == PEER_FAILED || merged == READ_IS_MERGED;
+# scenario: quorums/strict_reads by regular_reads
 name: read_failure_counts
 duration: 30ms
 converge_within: 60s

@@ -1,30 +1,25 @@
 # The last answer replaces the former ones instead of being merged.
 #
-# Made by dunlin-sim shrink from scenarios/majority_minority.yaml, seed 1. It failed by
-# regular_reads: a read of k9 that began at 2.443000 s gave nothing and missed write #1, which had
-# been acknowledged at 2.403140 s
-# proof: tests/planted/read_last_answer_wins.patch
+# Made from scenarios/majority_minority.yaml.
+# proof: engine/node/coordinator/read_repair.c
+# - if (object_merge(&received, &held, &bodies) != OBJECT_OK) return READ_IS_REFUSED;
+# scenario: majority_minority by regular_reads
 name: read_last_answer_wins
-duration: 2443200us
+duration: 2276ms
 converge_within: 60s
-cluster:
-  nodes: 3
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
-  gossip_interval: 200ms
-  suspect_after: 600ms
-  dead_after: 1s
-  anti_entropy_interval: 1s
-  request_timeout: 500ms
+seed_offset: 14
+cluster: {nodes: 3, keyspace: {sloppy: false}, suspect_after: 600ms}
 clients:
   - {name: majority, count: 1}
 operations:
-  - {at: 2400ms, client: majority1, node: n3, put: k9}
-  - {at: 2443ms, client: majority1, node: n3, read: k9}
+  - {at: 2250ms, client: majority1, put: k5}
+  - {at: 2270ms, client: majority1, put: k5}
 faults:
-  - {at: 20ms, kind: partition, for: 2420ms, groups: ["n2 n3 majority1", n1]}
-expect: {figures: []}
+  - {at: 4ms, kind: partition, for: 2249ms, groups: ["n1 n2 majority1", n3]}
 network: {link: {latency: {low: 300us}}}
 disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
-  - {figure: writes, at_least: 1}
-  - {figure: reads, at_least: 1}
+  - {figure: writes, at_least: 2}
+  - {figure: reads, at_least: 2}
+  - {figure: hints_stored, at_least: 1}
+expect: {marks: [hint_stored, coordinator_keeps_hint, read_repairs]}

@@ -3,7 +3,11 @@
 # Made by dunlin-sim shrink from scenarios/wiped_node_reads.yaml, seed 1. It failed by
 # regular_reads: a read of k7 that began at 0.900481 s gave nothing and missed write #1, which had
 # been acknowledged at 0.812893 s
-# proof: tests/planted/read_not_held_counts_as_empty.patch
+# proof: engine/node/coordinator/read_round.c
+# - status == PEER_OK ? read_merge(node, request, slot, payload, known) : READ_IS_REFUSED;
+# + status == PEER_OK || status == PEER_NOT_HELD ? read_merge(node, request, slot, payload, known) :
+# + READ_IS_REFUSED;
+# scenario: wiped_node_reads by stale_reads regular_reads
 name: read_not_held_counts_as_empty
 duration: 925ms
 converge_within: 60s

@@ -3,7 +3,9 @@
 # Made by dunlin-sim shrink from scenarios/read_repair.yaml, seed 1. It failed by convergence: the
 # cluster did not converge within 10.000 s after the last fault: n1 and n2 have different trees
 # over partition 17; their owners differ on k3
-# proof: tests/planted/read_repair_never.patch
+# proof: engine/node/coordinator/read_round.c
+# - if (node->config.read_repair) read_repair_send(node, request, false);
+# scenario: read_repair by convergence
 name: read_repair_never
 duration: 40ms
 converge_within: 10s

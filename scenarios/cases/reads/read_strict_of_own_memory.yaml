@@ -3,7 +3,10 @@
 # Made by dunlin-sim shrink from scenarios/quorums/strict_reads_killed.yaml, seed 2. It failed by
 # regular_reads: a read of single:8 that began at 0.090600 s gave nothing and missed write #1,
 # which an earlier read had shown at 0.076205 s
-# proof: tests/planted/read_strict_of_own_memory.patch
+# proof: engine/node/coordinator/coordinator_get_local.c
+# - bool is_strict = must_hold && place.keyspace->config.strict;
+# + bool is_strict = false;
+# scenario: quorums/strict_reads_killed by regular_reads
 name: read_strict_of_own_memory
 duration: 95ms
 converge_within: 60s

@@ -3,7 +3,13 @@
 # Made by dunlin-sim shrink from scenarios/quorums/strict_plain_reads.yaml, seed 1. It failed by
 # linearizability: a1 went back: #4 was there by 5.928997 s and again at 6.491242 s, and #5 came
 # in between
-# proof: tests/planted/read_strict_trusts_plain_writes.patch
+# proof: engine/node/coordinator/coordinator_get.c
+# - if (!is_linearizable && quorum_repairs_first(&round->quorum) && request->object.size > 0)
+# + struct object object; bool is_plain = request->object.size > 0 &&
+# + object_decode(buffer_bytes(&request->object), &object) && object_exists(&object, node->wall) &&
+# + (object.siblings[0].flags & SIBLING_BLIND) != 0; if (!is_plain &&
+# + quorum_repairs_first(&round->quorum) && request->object.size > 0)
+# scenario: quorums/strict_plain_reads by linearizability regular_reads
 name: read_strict_trusts_plain_writes
 duration: 7702217167ns
 converge_within: 60s

@@ -1,6 +1,12 @@
 # A session lasts longer than a promise takes, and writes reach the other replica late. It proves
 # only what had been promised when it began.
-# proof: tests/planted/base_taken_at_the_end.patch
+#
+# The bug: A session counts for the promises at its end, not at its beginning, so writes made during
+# a long one are taken for deleted values and dropped everywhere.
+# proof: engine/node/repair/anti_entropy_scope.c
+# - SESSION_OUTLASTED_PROMISE);
+# + SESSION_OUTLASTED_PROMISE); trust->peers[member].synced_promise = horizon_least_promise(node);
+# scenario: itself by watermark
 name: base_taken_at_the_end
 duration: 20s
 converge_within: 120s

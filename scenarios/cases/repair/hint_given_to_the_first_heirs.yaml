@@ -1,7 +1,13 @@
 # Made by dunlin-sim shrink from scenarios/topology/heirs_change.yaml, seed 2. It failed by
 # handover: n3 drops its copy of partition 12 (streaming, from n1 to n5), but the replicas are n1
 # n5, and #1 of k945 has been synced on n2 n3 only
-# proof: tests/planted/hint_given_to_the_first_heirs.patch
+#
+# The bug: What is kept for a leaver is dropped once its present heirs have it, though others may
+# follow.
+# proof: engine/node/repair/heirs.c
+# - return is_inherited(node, member) && (owners & bit_of(place, member)) != 0;
+# + return false && is_inherited(node, member) && (owners & bit_of(place, member)) != 0;
+# scenario: topology/heirs_change by lost_writes write_order
 name: hint_given_to_the_first_heirs
 seed_offset: 71
 duration: 11937097251ns

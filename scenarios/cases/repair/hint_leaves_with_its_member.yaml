@@ -1,6 +1,15 @@
 # Made by dunlin-sim shrink from scenarios/family/hints_of_a_leaver.yaml, seed 1. It failed by
 # figures: stale_reads of the run is 1, and at most 0 is expected
-# proof: tests/planted/hint_leaves_with_its_member.patch
+#
+# The bug: Hints for a member that leaves wait for it, and hold up no move: they are lost when it is
+# gone.
+# proof: engine/node/repair/heirs.c
+# - return member_parting(node, member) != MEMBER_STAYS;
+# + return member_parting(node, member) > MEMBER_IS_LOST;
+# proof: engine/node/replica/readiness.c
+# - return count + (find_awaited_hints(node) != MEMBER_NONE) + only_copy_blocks_move(node) +
+# + return count + only_copy_blocks_move(node) +
+# scenario: family/hints_of_a_leaver
 name: hint_leaves_with_its_member
 duration: 2668ms
 cluster: {nodes: 4, keyspace: {n: 2, r: 1, dw: 0}, partitions: 16, suspect_after: 500ms}

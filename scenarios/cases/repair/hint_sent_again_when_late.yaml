@@ -3,7 +3,16 @@
 #
 # Made by dunlin-sim shrink from scenarios/repair/slow_links.yaml, seed 1. It failed by convergence:
 # the cluster did not converge within 90.000 s after the last fault: n1 still keeps 1 hints
-# proof: tests/planted/hint_sent_again_when_late.patch
+# proof: engine/node/repair/handoff.c
+# - struct hint_pass *pass = &handoff_at(node, member)->pass; if (hint_pass_is_running(pass))
+# + struct hint_pass *pass = &handoff_at(node, member)->pass; if (hint_pass_is_running(pass) &&
+# + node->phase == NODE_SERVING) { struct pace pace = pass->pace; hint_pass_abandon(pass);
+# + pass->pace = pace; } if (hint_pass_is_running(pass))
+# proof: engine/node/repair/handoff.c
+# - begin(node, member);
+# + begin(node, member); schedule(node, member, node->config.handoff_interval);
+# scenario: repair/slow_links by convergence repeated_work
+# scenario: family/hint_storm
 name: hint_sent_again_when_late
 duration: 103ms
 converge_within: 90s

@@ -3,7 +3,10 @@
 # Made by dunlin-sim shrink from scenarios/repair/wiped_node_asks.yaml, seed 1. It failed by
 # convergence: the cluster did not converge within 60.000 s after the last fault: n2 and n1 have
 # different trees over partition 1072
-# proof: tests/planted/merkle_first_trees_only.patch
+# proof: engine/node/repair/anti_entropy.c
+# - if (exchange->tree_next == exchange->trees.count) {
+# + if (exchange->tree_next == exchange->trees.count || exchange->tree_next >= EXCHANGE_TREES_MAX) {
+# scenario: repair/wiped_node_asks by convergence
 name: merkle_first_trees_only
 duration: 255200us
 converge_within: 60s

@@ -1,26 +1,25 @@
 # Of a leaf that differs every key is sent.
 #
-# Made by dunlin-sim shrink from scenarios/family/over_streaming.yaml, seed 1. It failed by figures:
-# tree_keys_synced of the run is 2, and at most 1 is expected
-# proof: tests/planted/merkle_leaf_sent_whole.patch
+# Made from scenarios/family/over_streaming.yaml.
+# proof: engine/node/repair/anti_entropy_sums.c
+# - exchange_begin_pushing(node, member);
+# + exchange_begin_fetching_all(node, member);
+# scenario: family/over_streaming by figures
 name: merkle_leaf_sent_whole
-duration: 115230us
-cluster: {nodes: 2, partitions: 1, keyspace: {r: 1, sloppy: false, dw: 0}}
+duration: 8s
+cluster:
+  nodes: 2
+  partitions: 1
+  keyspace: {n: 2, r: 1, w: 2, sloppy: false}
+  handoff_interval: 0
+  anti_entropy_interval: 1s
+  read_repair: false
 clients:
-  - {name: writer, count: 1, keys: 3000}
-  - {name: late, count: 1, request: {w: 1}}
-operations:
-  - {at: 100ms, client: writer1, set: k635}
-  - {at: 115ms, client: late1, put: k52}
+  - {name: writer, count: 10, rate: 1500, start: 1s, stop: 3s, keys: 3000, mix: {set: 1}}
+  - {name: late, nodes: n2, think_time: {low: 50ms}, start: 5s, stop: 6s, keys: 3000, request: {w: 1}, mix: {put: 1}}
 faults:
-  - {at: 110ms, kind: crash, nodes: n1}
-expect: {figures: [{figure: tree_keys_synced, at_most: 1}]}
-disk:
-  read_latency: {low: 100us}
-  write_latency: {low: 50us}
-  sync_latency: {low: 20ms}
-  unsynced: lost
-reaches:
-  - {figure: writes, at_least: 2}
-  - {figure: reads, at_least: 1}
-  - {figure: restarts, at_least: 1}
+  - {at: 4900ms, for: 1200ms, kind: crash, nodes: n1}
+expect:
+  figures:
+    - {figure: tree_keys_synced, at_least: 1}
+    - {figure: tree_keys_synced, at_most: 60}

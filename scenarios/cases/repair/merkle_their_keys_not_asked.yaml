@@ -3,7 +3,10 @@
 # Made by dunlin-sim shrink from scenarios/merkle_alone.yaml, seed 1. It failed by convergence:
 # the cluster did not converge within 60.000 s after the last fault: n3 and n1 have different
 # trees over partition 4; their owners differ on k3
-# proof: tests/planted/merkle_their_keys_not_asked.patch
+# proof: engine/node/repair/anti_entropy_fetch.c
+# - if (ids.count > 0)
+# + if (ids.count > 0 && exchange->pushed > 0)
+# scenario: merkle_alone by convergence
 name: merkle_their_keys_not_asked
 seed_offset: 45
 duration: 1001ms

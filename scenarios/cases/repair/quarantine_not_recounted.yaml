@@ -1,7 +1,12 @@
 # Made by dunlin-sim shrink from scenarios/disks/corrupt_table_restart.yaml, seed 1. It failed by
 # convergence: the cluster did not converge within 60.000 s after the last fault: k20: n2 holds
 # the same, n3 holds something else, n1 holds the same
-# proof: tests/planted/quarantine_not_recounted.patch
+#
+# The bug: The trees go on summing up what was lost, so that no exchange finds what is missing.
+# proof: engine/node/repair/healing.c
+# - if (spoils_trees(damage) && (meets || all))
+# + if (spoils_trees(damage) && (meets || all) && node->now.nanoseconds == 0)
+# scenario: disks/corrupt_table_restart by convergence lost_writes
 name: quarantine_not_recounted
 seed_offset: 7
 duration: 2282ms

@@ -2,7 +2,10 @@
 #
 # Made by dunlin-sim shrink from scenarios/quorums/fast_clock_goes_away.yaml, seed 1. It failed by
 # replica_monotone: n2 held #4 of c0, and holds neither it nor what superseded it any more, but #3
-# proof: tests/planted/clock_lead_not_taken_over.patch
+# proof: engine/node/replica/clock_lead.c
+# - logical_clock_observe(&node->clock, now, node->wall);
+# + (void)now;
+# scenario: quorums/fast_clock_goes_away by replica_monotone write_order
 name: clock_lead_not_taken_over
 duration: 1473ms
 cluster:

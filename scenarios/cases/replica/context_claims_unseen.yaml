@@ -2,7 +2,10 @@
 #
 # Made by dunlin-sim shrink from scenarios/concurrent_writers.yaml, seed 1. It failed by
 # replica_monotone: n1 held #2 of k3, and holds neither it nor what superseded it any more
-# proof: tests/planted/context_claims_unseen.patch
+# proof: engine/node/replica/replica_mint.c
+# - if (!is_own && !is_deletion)
+# + if (mint->blind && !is_deletion)
+# scenario: concurrent_writers by replica_monotone regular_reads
 name: context_claims_unseen
 duration: 2630ms
 converge_within: 60s

@@ -3,7 +3,11 @@
 # Made by dunlin-sim shrink from scenarios/disks/interval_sync.yaml, seed 1. It failed by
 # resurrected_deletes: #1 is back under k0 although delete #2, acknowledged at 0.481210 s, had
 # seen it
-# proof: tests/planted/durable_ack_before_write.patch
+# proof: engine/node/replica/replica_wait.c
+# - if (queue->count == 0 || queue->items[queue->first].sequence > watermark)
+# + if (queue->count == 0 || (queue->items[queue->first].sequence > watermark &&
+# + queue->items[queue->first].origin.kind == ORIGIN_WAITER))
+# scenario: disks/interval_sync by lost_concurrency lost_writes resurrected_deletes
 name: durable_ack_before_write
 duration: 490ms
 converge_within: 60s

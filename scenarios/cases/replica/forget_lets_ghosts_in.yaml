@@ -3,7 +3,9 @@
 # Made by dunlin-sim shrink from scenarios/disks/old_disk_forgotten_deletes.yaml, seed 1. It failed
 # by resurrected_deletes: #1 is back under k0 although delete #2, acknowledged at 0.403335 s, had
 # seen it
-# proof: tests/planted/forget_lets_ghosts_in.patch
+# proof: engine/node/replica/merge_objects.c
+# - object_drop_superseded(received, local, horizon_known(node, &merge->place));
+# scenario: disks/old_disk_forgotten_deletes by resurrected_deletes regular_reads
 name: forget_lets_ghosts_in
 duration: 4865ms
 converge_within: 90s

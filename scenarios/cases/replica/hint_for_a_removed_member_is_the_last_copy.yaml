@@ -1,6 +1,6 @@
 # n2 takes a write while n3 is down, and n5 keeps a hint for n3. Both replicas are lost and removed
 # while hinted handoff is off. When it is turned on, the hint must reach the new owners.
-# proof: tests/planted/hints_outlive_their_member.patch
+# proof: case hints_outlive_their_member
 # proof: engine/node/node_start.c
 # - member = node->self;
 # + return;

@@ -3,7 +3,10 @@
 # Made by dunlin-sim shrink from scenarios/topology/leaver_keeps_hints.yaml, seed 1. It failed by
 # lost_writes: write #1 to k506 was acknowledged at 0.071870 s and is gone, although faults may
 # take fewer copies than it was acknowledged with
-# proof: tests/planted/hint_leaves_with_its_keeper.patch
+# proof: engine/node/replica/readiness.c
+# - return leaves(node);
+# + return false;
+# scenario: topology/leaver_keeps_hints by lost_writes
 name: hint_leaves_with_its_keeper
 duration: 7700300us
 converge_within: 60s

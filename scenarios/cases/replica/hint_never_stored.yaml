@@ -3,7 +3,10 @@
 # Made by dunlin-sim shrink from scenarios/repair/hint_counts_as_copy.yaml, seed 1. It failed by
 # lost_writes: write #1 to k8 was acknowledged at 0.151586 s and is gone, and nothing superseded
 # it
-# proof: tests/planted/hint_never_stored.patch
+# proof: engine/node/replica/merge.c
+# - if (merged == PEER_OK && merge->changed) {
+# + if (merged == PEER_OK && merge->changed && merge->write->target == 0) {
+# scenario: repair/hint_counts_as_copy by lost_concurrency lost_writes
 name: hint_never_stored
 duration: 201ms
 converge_within: 60s

@@ -3,7 +3,11 @@
 # Made by dunlin-sim shrink from scenarios/hints_alone.yaml, seed 1. It failed by convergence: the
 # cluster did not converge within 60.000 s after the last fault: n1 and n2 have different trees
 # over partition 22
-# proof: tests/planted/hint_of_delete_dropped.patch
+# proof: engine/node/replica/merge.c
+# - } if (merge->wait != MERGE_GOES_ON)
+# + } if (write->target != 0 && object_live_count(merge->received) == 0) merge->changed = false; if
+# + (merge->wait != MERGE_GOES_ON)
+# scenario: hints_alone by convergence
 name: hint_of_delete_dropped
 duration: 2400ms
 converge_within: 60s

@@ -1,5 +1,10 @@
 # n5 is given up, and so removed, while n4 keeps a hint for it. The hint must not stay for ever.
-# proof: tests/planted/hints_outlive_their_member.patch
+#
+# The bug: A node forgets the hints that it keeps for a removed member, and they stay on its disk.
+# proof: engine/node/replica/replica.c
+# - hints_orphan(node, member);
+# + (void)hints_uncount_all(node, member);
+# scenario: itself by convergence
 name: hints_outlive_their_member
 duration: 481130900ns
 converge_within: 546s

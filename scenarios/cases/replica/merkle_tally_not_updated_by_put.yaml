@@ -3,7 +3,10 @@
 # Made by dunlin-sim shrink from scenarios/merkle_alone.yaml, seed 1. It failed by convergence:
 # the cluster did not converge within 60.000 s after the last fault: n2 and n1 have different
 # trees over partition 10; the tree of n2 does not sum up what it has of k10
-# proof: tests/planted/merkle_tally_not_updated_by_put.patch
+# proof: engine/node/replica/replica_mint.c
+# - buffer_bytes(mint->object), &tally);
+# + buffer_bytes(mint->object), tally.count != 0 ? &tally : NULL);
+# scenario: merkle_alone by convergence
 name: merkle_tally_not_updated_by_put
 duration: 111ms
 converge_within: 60s

@@ -1,6 +1,11 @@
 # A strict read meets a write that is logged but not synced, and then all nodes lose power. With
 # sync: always the read must wait for the sync, or the next read goes back (linearizability).
-# proof: tests/planted/read_strict_counts_unsynced.patch
+#
+# The bug: A strict read returns a write that a power loss can take from all replicas.
+# proof: engine/node/replica/replica_wait.c
+# - return keyspace->strict && (policy_is_always(node) || keyspace->dw >= keyspace->w);
+# + return keyspace->n == 0 && (policy_is_always(node) || keyspace->dw >= keyspace->w);
+# scenario: itself by linearizability
 name: strict_read_of_an_unsynced_write
 duration: 1100ms
 cluster:

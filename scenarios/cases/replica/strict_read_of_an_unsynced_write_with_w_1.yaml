@@ -1,6 +1,6 @@
 # As strict_read_of_an_unsynced_write, with a causal write and W = 1: a strict read must not return
 # a write that a power loss can still take from both replicas (regular_reads).
-# proof: tests/planted/read_strict_counts_unsynced.patch
+# proof: case strict_read_of_an_unsynced_write
 name: strict_read_of_an_unsynced_write_with_w_1
 duration: 87ms
 converge_within: 1s

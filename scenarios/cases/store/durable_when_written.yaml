@@ -3,7 +3,10 @@
 # Made by dunlin-sim shrink from scenarios/disks/single_copy.yaml, seed 1. It failed by
 # lost_concurrency: write #1 to c:0 (acknowledged at 0.041260 s) is gone, and #2, whose writer had
 # not seen it, is there alone
-# proof: tests/planted/durable_when_written.patch
+# proof: engine/store/log/log_writer.c
+# - log->written = log->sent;
+# + log->written = log->sent; log->durable = log->written;
+# scenario: disks/single_copy by convergence lost_concurrency lost_writes
 name: durable_when_written
 duration: 59ms
 converge_within: 60s

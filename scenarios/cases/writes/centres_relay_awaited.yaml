@@ -2,7 +2,9 @@
 #
 # Made by dunlin-sim shrink from scenarios/quorums/relay_stands_still.yaml, seed 1. It failed by
 # figures: write_microseconds_p99 of the run is 314572, and at most 250000 is expected
-# proof: tests/planted/centres_relay_awaited.patch
+# proof: engine/node/coordinator/write_round.c
+# - ask_without(node, request, slot->write.relay);
+# scenario: quorums/relay_stands_still by figures
 name: centres_relay_awaited
 duration: 400ms
 converge_within: 60s

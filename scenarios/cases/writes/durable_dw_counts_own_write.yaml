@@ -3,7 +3,10 @@
 # Made by dunlin-sim shrink from scenarios/disks/durable_writes.yaml, seed 4. It failed by
 # lost_writes: write #1 to one:0 was acknowledged at 0.301544 s and is gone, and nothing superseded
 # it
-# proof: tests/planted/durable_dw_counts_own_write.patch
+# proof: engine/node/coordinator/write_round.c
+# - return take(node, request, quorum_round_asked_slot(round, node->self), answer->status, false);
+# + return take(node, request, quorum_round_asked_slot(round, node->self), answer->status, true);
+# scenario: disks/durable_writes by lost_concurrency lost_writes resurrected_deletes
 name: durable_dw_counts_own_write
 duration: 314ms
 converge_within: 60s

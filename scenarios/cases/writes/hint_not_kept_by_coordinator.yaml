@@ -3,7 +3,11 @@
 # Made by dunlin-sim shrink from scenarios/hints_alone.yaml, seed 1. It failed by convergence: the
 # cluster did not converge within 60.000 s after the last fault: n1 and n3 have different trees
 # over partition 32; their owners differ on k8
-# proof: tests/planted/hint_not_kept_by_coordinator.patch
+# proof: engine/node/coordinator/write_round.c
+# - if (is_self(node, member) || quorum_round_covers(&request->round, i))
+# + if (is_self(node, member) || quorum_round_covers(&request->round, i) ||
+# + quorum_round_asked_slot(&request->round, member) != NULL)
+# scenario: hints_alone by convergence
 name: hint_not_kept_by_coordinator
 duration: 2200ms
 converge_within: 60s

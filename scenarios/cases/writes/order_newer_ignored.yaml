@@ -1,5 +1,9 @@
 # A write that met a newer one is acknowledged where it stands.
-# proof: tests/planted/order_newer_ignored.patch
+# proof: engine/node/coordinator/write_order.c
+# - return request->write.newer.value != 0 && request->put.stage == STAGE_EXPOSED &&
+# + return request->round.quorum.n == 0 && request->put.stage == STAGE_EXPOSED &&
+# scenario: topology/rolling_restart quorums/delayed_writes by regular_reads replica_monotone
+#   lost_writes write_order
 name: order_newer_ignored
 duration: 1783380403ns
 converge_within: 60s

@@ -3,7 +3,10 @@
 # Made by dunlin-sim shrink from scenarios/quorums/delayed_writes.yaml, seed 1. It failed by
 # write_order: #1 is there under k0, although write #2 came after it: begun at 6.790600 s, when #1
 # had ended, and acknowledged at 6.791925 s
-# proof: tests/planted/order_old_commands_taken.patch
+# proof: engine/node/coordinator/coordinator.c
+# - if (standstill_concerns(node, operation->heard))
+# + if (standstill_concerns(node, operation->heard) && false)
+# scenario: quorums/delayed_writes by write_order
 name: order_old_commands_taken
 duration: 6800ms
 converge_within: 60s

@@ -3,7 +3,10 @@
 #
 # Made by dunlin-sim shrink from scenarios/family/lost_reply.yaml, seed 1. It failed by
 # false_concurrency: k3 ended with #1 and #2 as siblings, but #2 was written with #1 seen
-# proof: tests/planted/put_handed_on_when_lost.patch
+# proof: engine/node/coordinator/coordinator_hand.c
+# - if (!request->put.blind || !hand_on(node, request))
+# + if (!hand_on(node, request))
+# scenario: family/lost_reply by false_concurrency
 name: put_handed_on_when_lost
 duration: 26954547ns
 cluster: {nodes: 4, keyspace: {dw: 0}, partitions: 64}

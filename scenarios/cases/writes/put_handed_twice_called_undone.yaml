@@ -2,7 +2,10 @@
 #
 # Made by dunlin-sim shrink from scenarios/quorums/write_handed_twice.yaml, seed 1. It failed by
 # phantom_values: write #1 to key 3 is there although its client was told that nothing was written
-# proof: tests/planted/put_handed_twice_called_undone.patch
+# proof: engine/node/coordinator/coordinator_hand.c
+# - quorum_round_take(&request->round, slot, false); put_expose(&request->put);
+# + quorum_round_take(&request->round, slot, false);
+# scenario: quorums/write_handed_twice by phantom_values regular_reads
 name: put_handed_twice_called_undone
 duration: 283ms
 cluster: {checks_strict: false, nodes: 5, keyspace: {sloppy: false, strict: true, dw: 0}, partitions: 64}

@@ -2,7 +2,10 @@
 #
 # Made by dunlin-sim shrink from scenarios/quorums/owner_dies_with_a_write.yaml, seed 1. It failed
 # by figures: writes_in_doubt of the run is 1, and at most 0 is expected
-# proof: tests/planted/put_in_doubt_when_owner_dies.patch
+# proof: engine/node/coordinator/coordinator_hand.c
+# - if (!request->put.blind || !hand_on(node, request))
+# + if (request->put.blind || !hand_on(node, request))
+# scenario: quorums/owner_dies_with_a_write by figures
 name: put_in_doubt_when_owner_dies
 seed_offset: 16
 duration: 130ms

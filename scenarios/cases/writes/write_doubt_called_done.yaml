@@ -3,7 +3,14 @@
 # Made by dunlin-sim shrink from scenarios/quorums/quorum_counts_copies.yaml, seed 1. It failed by
 # lost_writes: write #2 to copies:0 was acknowledged at 0.401144 s and is gone, and nothing
 # superseded it
-# proof: tests/planted/write_doubt_called_done.patch
+# proof: engine/node/coordinator/write_round.c
+# - bool has_changed = request->write.dot.counter != 0; request_move(node, request,
+# - REQUEST_ANSWERED); request_fail(node, request, has_changed ? OPERATION_IN_DOUBT :
+# - OPERATION_UNAVAILABLE, reason != NULL ? reason : why_in_doubt(node, request));
+# + (void)reason; (void)why_in_doubt; write_round_acknowledge(node, request); if (request->kind ==
+# + REQUEST_UPDATE) update_complete(node, request, buffer_bytes(&request->context)); else
+# + put_complete(node, request);
+# scenario: quorums/quorum_counts_copies by lost_concurrency lost_writes
 name: write_doubt_called_done
 duration: 589ms
 converge_within: 60s

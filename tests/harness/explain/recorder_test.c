@@ -1,4 +1,5 @@
 /* A recorder sees what happens and changes nothing. */
+#include "engine/node/peers/peer.h"
 #include "harness/explain/explained_run.h"
 #include "harness/explain/story.h"
 #include "harness/explain/tree_watch.h"
@@ -137,12 +138,27 @@ static void a_node_that_starts_again_is_asked_what_its_disk_has(void **state) {
     assert_true(looked_at > 10);
 }
 
+static bool hides_durability;
+
+void real_reply(struct node *node, struct link_id link,
+                struct peer_message *reply) __asm__("__real_peer_reply");
+void stub_reply(struct node *node, struct link_id link,
+                struct peer_message *reply) __asm__("__wrap_peer_reply");
+
+void stub_reply(struct node *node, struct link_id link, struct peer_message *reply) {
+    struct peer_message sent = *reply;
+    if (hides_durability && sent.kind == PEER_WRITE_REPLY)
+        sent.flags &= ~(uint32_t)PEER_FLAG_DURABLE;
+    real_reply(node, link, &sent);
+}
+
 /* In which deliveries of hints never succeed. */
 static struct scenario *begin_stuck(struct explained_run *explained) {
     struct scenario *scenario = load(AWAY);
     explained_run_begin(explained, scenario, 1);
-    explained->run->setup.sabotage = SABOTAGE_NEVER_DURABLE;
+    hides_durability = true;
     explained_run_execute(explained, INSTANT_NEVER);
+    hides_durability = false;
     return scenario;
 }
 

@@ -171,6 +171,7 @@ FAILS_IN = {
 }
 # No file makes a sound engine fail these. Each names a test that feeds it a wrong history, or a
 # planted bug that it must notice.
+PLANTED = "../scenarios/cases/*/*.yaml"
 FAILS_BY = {
     "repair": "run_truth_test.c", "backup_risk": "oracle_backup_risk_test.c",
     "phantom_values": "oracle_reads_test.c", "false_concurrency": "oracle_reads_test.c",
@@ -183,11 +184,11 @@ FAILS_BY = {
     "acknowledgements": "claims_test.c", "handover": "claims_test.c",
     "durable_map": "claims_test.c", "isolation": "run_truth_test.c",
     "repeated_work": "repeated_work_test.c",
-    "collection": "*.patch", "versions": "*.patch", "agreement": "*.patch",
+    "collection": PLANTED, "versions": PLANTED, "agreement": PLANTED,
     "repeated_work": "repeated_work_test.c",
-    "quorums": "*.patch", "write_floor": "*.patch", "map_changes": "*.patch",
-    "auto_commit": "*.patch", "founding": "*.patch",
-    "ballots": "*.patch",
+    "quorums": PLANTED, "write_floor": PLANTED, "map_changes": PLANTED,
+    "auto_commit": PLANTED, "founding": PLANTED,
+    "ballots": PLANTED,
 }
 # What an oracle needs besides, to be named at all.
 NEEDS = {"step_time": {"cluster": {"work_cost": {"entry": "1ns"}},
@@ -310,10 +311,11 @@ class EveryDemand(unittest.TestCase):
 
     def test_the_others_fail_on_a_wrong_engine(self):
         for oracle, pattern in FAILS_BY.items():
-            sign = rf"\bORACLE_{oracle.upper()}\b|^oracle:.*\b{oracle}\b"
+            sign = rf"\bORACLE_{oracle.upper()}\b|^# scenario: .* by .*\b{oracle}\b"
             with self.subTest(oracle=oracle):
                 self.assertTrue(any(re.search(sign, path.read_text(), re.M)
-                                    for path in TESTS.rglob(pattern)))
+                                    for path in TESTS.glob(pattern if pattern == PLANTED
+                                                           else f"**/{pattern}")))
 
     def test_no_oracle_passes_without_a_sample(self):
         self.check([("idle", demand(oracle)) for oracle in [*FAILS_IN, *FAILS_BY]

@@ -19,7 +19,6 @@ enum { NODES = 3 };
 
 struct trial {
     const char *duration, *faults;
-    enum sabotage sabotage;
     bool has_many_partitions;
     uint64_t
         forgets_at; /* milliseconds; then all nodes lose their data, and no fault is to blame */
@@ -59,7 +58,7 @@ static struct run_result run_trial(struct trial trial) {
     struct scenario *scenario = scenario_text_load(text, problem, sizeof problem);
     if (scenario == NULL)
         fail_msg("%s", problem);
-    struct run *run = run_create_with(scenario, 1, &(struct run_setup){.sabotage = trial.sabotage});
+    struct run *run = run_create(scenario, 1);
     if (trial.forgets_at != 0) {
         struct instant at = {duration_of_milliseconds(trial.forgets_at).nanoseconds};
         assert_true(run_go_to(run, at));
@@ -107,28 +106,6 @@ static void faults_that_destroy_every_copy_in_turn_are_an_excuse(void **state) {
                                  .forgets_at = 0});
     assert_int_equal(result.status, RUN_PASSED);
     assert_int_equal(result.figures[FIGURE_WRITES_LOST_EXCUSED], 1);
-}
-
-/* The second fault would hide it: in the end no node has the write. */
-static void a_missing_copy_must_be_back_in_time(void **state) {
-    (void)state;
-    struct trial trial = {.duration = "14s",
-                          .faults = "{at: 1s, for: 100ms, kind: disk_wipe, nodes: n1}, "
-                                    "{at: 13s, for: 100ms, kind: disk_wipe, nodes: n2 n3}"};
-    struct run_result result = run_trial(trial);
-    assert_int_equal(result.status, RUN_PASSED);
-    assert_int_equal(result.figures[FIGURE_WRITES_LOST], 0);
-    trial.sabotage = SABOTAGE_TREES_SKIPPED;
-    assert_fails(run_trial(trial), ORACLE_REPAIR, "n1 still lacks write #1 to k0");
-}
-
-static void repair_is_judged_in_a_scenario_that_moves_keys(void **state) {
-    (void)state;
-    struct trial trial = {.duration = "16s",
-                          .faults = "{at: 1s, for: 100ms, kind: disk_wipe, nodes: n1}, "
-                                    "{at: 15s, kind: reweigh, nodes: n2}",
-                          .sabotage = SABOTAGE_TREES_SKIPPED};
-    assert_fails(run_trial(trial), ORACLE_REPAIR, "n1 still lacks write #1 to k0");
 }
 
 #define ALL_WIPED_AFTER(operations, faults)                                                        \
@@ -207,8 +184,6 @@ int main(void) {
         cmocka_unit_test(a_deadline_that_was_removed_in_time_hides_no_loss),
         cmocka_unit_test(a_delete_in_doubt_that_left_no_tombstone_hides_no_loss),
         cmocka_unit_test(values_that_could_vanish_unnoticed_are_counted),
-        cmocka_unit_test(a_missing_copy_must_be_back_in_time),
-        cmocka_unit_test(repair_is_judged_in_a_scenario_that_moves_keys),
         cmocka_unit_test(a_node_that_links_with_another_cluster_breaks_isolation),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
