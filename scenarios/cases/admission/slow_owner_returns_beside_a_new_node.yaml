@@ -4,8 +4,8 @@
 # - longest == 0 ? timeout / 4 :
 # + false ? timeout / 4 :
 name: slow_owner_returns_beside_a_new_node
+seed_offset: 843349
 duration: 6870742826ns
-seed_offset: 843346
 cluster:
   nodes: 4
   keyspace: {n: 3, r: 2, w: 2, sloppy: true, dw: 0}

@@ -3,7 +3,7 @@
 # - (quorum_to_forward(quorum) & quorum->readers) == 0
 # + false
 name: update_through_a_new_centre
-duration: 1511500us
+duration: 2500ms
 converge_within: 4m
 cluster:
   nodes: 5
@@ -25,9 +25,7 @@ network:
   datacentres:
     - {from: east, to: west, link: {latency: {kind: uniform, low: 8ms, high: 12ms}}}
 clients:
-  - {name: flow, count: 1, key_prefix: kf}
-operations:
-  - {at: 1500ms, client: flow1, node: n4, setxx: kf0}
+  - {name: flow, count: 8, key_prefix: kf, nodes: n4, rate: 200, start: 1300ms, keys: 20, mix: {incr: 1}}
 faults:
   - {at: 10ms, kind: join, nodes: n4}
   - {at: 300ms, kind: join, nodes: n5}
@@ -36,4 +34,4 @@ expect:
   activity: off
   figures:
     - {figure: writes_refused, at_most: 0}
-disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
+disk: {write_latency: {low: 50us}, sync_latency: {low: 1ms}}

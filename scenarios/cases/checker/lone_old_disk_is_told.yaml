@@ -4,7 +4,7 @@
 # - truth_had_old_map(history, founders, UINT64_MAX, read)
 # + false
 name: lone_old_disk_is_told
-seed_offset: 42
+seed_offset: 53
 duration: 5330ms
 converge_within: 222s
 cluster:
@@ -39,7 +39,7 @@ operations:
 faults:
   - {at: 10ms, kind: disk_snapshot, nodes: n1, for: 10ms}
   - {at: 200ms, kind: join, nodes: n2}
-  - {at: 4352ms, kind: partition, for: 970ms, groups: [n1, n2]}
+  - {at: 4474000us, kind: partition, for: 956500us, groups: [n1, n2]}
   - {at: 4600ms, kind: disk_rollback, nodes: n1, for: 100ms}
   - {at: 5323ms, kind: audit}
 expect: {activity: off}

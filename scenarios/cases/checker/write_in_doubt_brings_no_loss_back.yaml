@@ -21,4 +21,7 @@ faults:
   - {at: 2s, kind: disk_wipe, nodes: n2, for: 50ms, when: {mark: streaming_begun, node: n2, delay: 2ms}}
   - {at: 4990ms, kind: link, from: n2, to: n1, for: 300ms, one_way: true, link: {messages: [{kinds: write, latency: {low: 20s}}]}}
   - {at: 7900ms, kind: audit}
-expect: {activity: off, marks: [loss_accepted]}
+expect:
+  activity: off
+  marks: [loss_accepted]
+  figures: [{figure: writes_lost_excused, at_least: 1}]

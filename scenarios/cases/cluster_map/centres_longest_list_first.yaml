@@ -5,6 +5,7 @@
 # proof: engine/placement/spread.c
 # - for (uint32_t total = 1; total <= CENTRE_REPLICAS_MAX; total++) {
 # + for (uint32_t total = CENTRE_REPLICAS_MAX; total > 0; total--) {
+# unit test: spread_test
 name: centres_longest_list_first
 duration: 105ms
 converge_within: 180s

@@ -5,9 +5,9 @@
 # - injector->nodes[node].had_old_disk || is_removed
 # + is_removed
 name: checkpoint_of_the_former_cluster
+seed_offset: 659830
 duration: 2245200us
 converge_within: 348s
-seed_offset: 659819
 cluster:
   checks_strict: false
   nodes: 6
@@ -42,12 +42,12 @@ operations:
 faults:
   - {at: 138820us, kind: partition, for: 322ms, groups: [n1, n4]}
   - {at: 270ms, kind: partition, for: 1312ms, groups: ["n1 n2 n4 n5 n6", n3]}
-  - {at: 293ms, kind: checkpoint, nodes: "n1 n2 n3 n4 n5 n6"}
+  - {at: 6800us, kind: checkpoint, nodes: "n1 n2 n3 n4 n5 n6"}
   - {at: 370600us, kind: restore, nodes: "n1 n2 n3 n4 n5 n6", for: 240us}
   - {at: 372ms, kind: disk_snapshot, nodes: n6, for: 450ms}
   - {at: 611ms, kind: checkpoint, nodes: n4}
   - {at: 901ms, kind: disk_rollback, nodes: n6, for: 110710us}
-  - {at: 1610600us, kind: restore, nodes: n4, for: 630ms}
+  - {at: 1614900us, kind: restore, nodes: n4, for: 630ms}
 expect: {sample_every: 63ms, activity: off}
 reaches:
   - {figure: writes, at_least: 1}

@@ -71,7 +71,7 @@ faults:
   - {at: 8269560951ns, kind: crash, nodes: n1, for: 28ms, how: power}
   - {at: 8345560951ns, kind: disk, nodes: n4, for: 760ms, disk: {capacity: 4KiB}}
   - {at: 8571560951ns, kind: crash, nodes: n2, for: 38ms, how: power}
-expect: {availability: checked,
+expect: {availability: checked, figures: [{figure: reads, at_least: 1}],
          activity: off, marks: [session_failed, fallback_asked, link_replaced]}
 disk:
   read_latency: {low: 100us}

@@ -28,3 +28,4 @@ expect:
   activity: off
   margins: checked
   marks: [second_dial_answered, rollback_noticed]
+  figures: [{figure: writes_declined, at_least: 1}]

@@ -1,53 +1,59 @@
-# n2 loses its disk after a move has taken partitions from it, and starts with an older map. It
-# meets the others, but their map is slow to come. With w: 1 it must not acknowledge writes
-# meanwhile: it drops those partitions when the map comes.
+# Bit rot leaves n1 with an older map. A peer tells it of a newer one, and n1 must acknowledge no
+# write until it has that map.
 # proof: engine/node/peers/write_floor.c
 # - peer->floor_map <= 1 || peer->floor_map <= node->map
 # + true
+# scenario: cases/peers/read_misses_a_write_of_a_rotten_founder
 name: wiped_node_waits_for_the_map
-duration: 9s
-converge_within: 100s
+duration: 1593ms
+converge_within: 200760ms
+seed_offset: 3
 cluster:
-  nodes: 3
-  founders: 2
-  keyspace: {n: 2, r: 1, w: 1, dw: 0}
-  partitions: 16
-  gossip_interval: 150ms
-  suspect_after: 300ms
-  dead_after: 600ms
-  request_timeout: 300ms
-  anti_entropy_interval: 700ms
-  handoff_interval: 400ms
-  restart_after_halt: 1s
-  store: {sync: always, log_segment: 16KiB}
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-clients: [{name: a, count: 1}]
+  nodes: 2
+  founders: 1
+  node_settings:
+    - {nodes: all, old_program: true}
+    - {nodes: n2, clock: {offset: "-400 days"}}
+  partitions: 2
+  request_timeout: 115ms
+  gossip_interval: 59ms
+  store: {sync: always, memtable: 2048, log_segment: 16KiB, cache: 2048}
+  keyspaces:
+    - name: second
+      prefix: k1
+      n: 2
+      r: 1
+      w: 2
+      dw: 0
+      pr: 0
+      pw: 0
+      sloppy: false
+      strict: true
+      siblings: winner
+  step_cost: {low: 5us}
+network: {link: {latency: {low: 40ms}}}
+disk:
+  read_latency: {low: 100us}
+  sync_latency: {low: 1ms}
+  unsynced: lost
+  write_latency: {low: 50us}
+clients:
+  - {name: client, count: 1}
 operations:
-  - {at: 200ms, client: a1, node: n1, put: k1}
-  - {at: 4s, client: a1, node: n1, set: k2}
-  - {at: 5200ms, client: a1, node: n2, set: k4}
-  - {at: 5208ms, client: a1, node: n2, set: k5}
-  - {at: 5216ms, client: a1, node: n2, set: k6}
-  - {at: 5224ms, client: a1, node: n2, set: k7}
-  - {at: 5232ms, client: a1, node: n2, set: k8}
-  - {at: 5240ms, client: a1, node: n2, set: k9}
-  - {at: 5248ms, client: a1, node: n2, set: k10}
-  - {at: 5256ms, client: a1, node: n2, set: k11}
-  - {at: 5264ms, client: a1, node: n2, set: k12}
-  - {at: 5272ms, client: a1, node: n2, set: k13}
-  - {at: 5280ms, client: a1, node: n2, set: k14}
-  - {at: 5288ms, client: a1, node: n2, set: k15}
-  - {at: 5296ms, client: a1, node: n2, set: k16}
-  - {at: 5304ms, client: a1, node: n2, set: k17}
-  - {at: 5312ms, client: a1, node: n2, set: k18}
-  - {at: 5320ms, client: a1, node: n2, set: k19}
-expect: {activity: off, marks: [write_refused_for_floor]}
+  - {at: 1400ms, client: client1, node: n1, read: k20}
+  - {at: 1590ms, client: client1, node: n1, put: k20, size: 100}
 faults:
-  - {at: 1s, kind: join, nodes: n3}
-  - at: 4900ms
-    kind: link
-    from: "n1 n3"
-    to: n2
-    for: 2s
-    link: {latency: {low: 30ms}}
-  - {at: 5s, kind: disk_wipe, nodes: n2, for: 50ms}
+  - {at: 16ms, kind: stop, nodes: "n1 n2", for: 10ms}
+  - {at: 28ms, kind: bit_rot, nodes: n1}
+  - {at: 30ms, kind: join, nodes: n2}
+  - {at: 995ms, kind: stop, nodes: "n1 n2", for: 100ms}
+  - {at: 1097ms, kind: crash, nodes: "n1 n2", for: 1ms, how: power}
+  - {at: 1410ms, kind: crash, nodes: n1, for: 10ms, how: power, when: {mark: paxos_proposal_lost}}
+expect:
+  activity: off
+  figures:
+    - {figure: writes, at_most: 0}
+  marks: [paxos_value_adopted, paxos_promise_carries_vote, peer_restart_voids_sessions]
+reaches:
+  - {figure: flushes, at_least: 1}
+  - {figure: restarts, at_least: 6}

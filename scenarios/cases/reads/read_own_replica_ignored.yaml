@@ -1,32 +1,24 @@
 # A read counts the coordinator's own replica and ignores what it says.
 #
-# Made by dunlin-sim shrink from scenarios/majority_minority.yaml, seed 1. It failed by
-# regular_reads: a read of k9 that began at 2.443000 s gave nothing and missed write #1, which had
-# been acknowledged at 2.403140 s
+# Made from scenarios/majority_minority.yaml.
 # proof: engine/node/coordinator/read_round.c
 # - read_merge(node, request, slot, payload, known)
 # + is_self(node, slot->member) ? READ_IS_MERGED : read_merge(node, request, slot, payload, known)
 name: read_own_replica_ignored
-duration: 2443200us
+duration: 7002670us
 converge_within: 60s
-cluster:
-  nodes: 3
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
-  gossip_interval: 200ms
-  suspect_after: 600ms
-  dead_after: 1s
-  anti_entropy_interval: 1s
-  request_timeout: 500ms
+seed_offset: 14
+cluster: {nodes: 3, keyspace: {sloppy: false}, request_timeout: 250ms}
 clients:
   - {name: majority, count: 1}
 operations:
-  - {at: 2400ms, client: majority1, node: n3, put: k9}
-  - {at: 2443ms, client: majority1, node: n3, read: k9}
+  - {at: 6950ms, client: majority1, put: k7}
+  - {at: 7002ms, client: majority1, read: k7}
 faults:
-  - {at: 20ms, kind: partition, for: 2420ms, groups: ["n2 n3 majority1", n1]}
-expect: {figures: []}
+  - {at: 40ms, kind: partition, for: 6960ms, groups: ["n1 n2 majority1", n3]}
+disk: {write_latency: {low: 15600us}, read_latency: {low: 100us}, sync_latency: {low: 1ms}}
 network: {link: {latency: {low: 300us}}}
-disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 reaches:
   - {figure: writes, at_least: 1}
-  - {figure: reads, at_least: 1}
+  - {figure: reads, at_least: 2}
+expect: {marks: [member_suspected]}

@@ -1,28 +1,32 @@
 # Read repair leaves out the coordinator itself.
 #
-# Made by dunlin-sim shrink from scenarios/read_repair.yaml, seed 1. It failed by convergence: the
-# cluster did not converge within 10.000 s after the last fault: n2 and n3 have different trees
-# over partition 62; their owners differ on k20
+# Made from scenarios/read_repair.yaml.
 # proof: engine/node/coordinator/read_repair.c
 # - if (!is_self(node, slot->member))
 # + if (!is_self(node, slot->member) || !tracked)
 name: read_repair_not_itself
-duration: 1104ms
+seed_offset: 9
+duration: 12s
 converge_within: 10s
-cluster: {nodes: 3, keyspace: {sloppy: false, dw: 0}, gossip_interval: 200ms, suspect_after: 600ms}
+cluster:
+  partitions: 64
+  nodes: 4
+  keyspace: {n: 3, r: 2, w: 2, sloppy: false}
+  gossip_interval: 200ms
+  suspect_after: 600ms
+  dead_after: 1s
+  request_timeout: 500ms
+  handoff_interval: 0
+  anti_entropy_interval: 0
+  store: {memtable: 16KiB, block: 1KiB, table: 32KiB, log_segment: 16KiB}
 clients:
-  - {name: writer, count: 1}
-  - {name: reader, count: 1}
-operations:
-  - {at: 1085ms, client: writer1, put: k20}
-  - {at: 1100ms, client: reader1, node: n3, read: k20}
+  - {name: writer, count: 3, node: any, rate: 120, in_flight: 2, start: 1s, stop: 7s, keys: 30, context: last, value_size: 16KiB, mix: {put: 4, delete: 1}}
+  - {name: reader, count: 3, nodes: "pick:1", failover: false, rate: 250, in_flight: 2, start: 8s, keys: 30, mix: {read: 1}}
 faults:
-  - {at: 20ms, kind: partition, for: 1070ms, groups: [n3, "n1 n2"]}
-disk:
-  read_latency: {low: 100us}
-  write_latency: {low: 50us}
-  sync_latency: {low: 1ms}
-  unsynced: lost
-reaches:
-  - {figure: writes, at_least: 1}
-  - {figure: reads, at_least: 2}
+  - {at: 2s, for: 2s, kind: partition, groups: ["pick:1", "rest"]}
+  - {at: 6s, for: 1500ms, kind: crash, how: kill, nodes: "pick:2"}
+  - {at: 4500ms, for: 1s, kind: pause, nodes: "pick:3"}
+expect:
+  figures:
+    - {figure: tree_keys_synced, at_most: 0}
+    - {figure: hints_stored, at_most: 0}

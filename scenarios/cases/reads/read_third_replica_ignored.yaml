@@ -1,32 +1,25 @@
 # A read counts the third replica and ignores what it says, also as the first answer.
 #
-# Made by dunlin-sim shrink from scenarios/majority_minority.yaml, seed 1. It failed by
-# regular_reads: a read of k12 that began at 4.862594 s gave nothing and missed write #1, which
-# had been acknowledged at 4.703526 s
+# Made from scenarios/majority_minority.yaml.
 # proof: engine/node/coordinator/read_round.c
 # - read_merge(node, request, slot, payload, known)
 # + slot->stands_for == 2 ? READ_IS_MERGED : read_merge(node, request, slot, payload, known)
 name: read_third_replica_ignored
-duration: 4881ms
+duration: 410ms
 converge_within: 60s
-cluster:
-  nodes: 3
-  keyspace: {n: 3, r: 2, w: 2, sloppy: false, dw: 0}
-  gossip_interval: 200ms
-  suspect_after: 600ms
-  dead_after: 1s
-  anti_entropy_interval: 1s
-  request_timeout: 500ms
-  partitions: 64
+seed_offset: 14
+cluster: {partitions: 64, nodes: 3, gossip_interval: 200ms, suspect_after: 600ms}
 clients:
   - {name: majority, count: 1}
+  - {name: minority, count: 1}
 operations:
-  - {at: 4700ms, client: majority1, node: n3, put: k12}
-  - {at: 4862ms, client: majority1, read: k12}
+  - {at: 240ms, client: majority1, put: k13}
+  - {at: 400ms, client: minority1, node: n3, put: k13}
 faults:
-  - {at: 2s, kind: partition, for: 2850ms, groups: ["n2 n3 majority1", n1]}
-expect: {figures: []}
-disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
+  - {at: 200ms, kind: partition, groups: ["n1 n2 majority1", "n3 minority1"]}
+disk: {sync_latency: {low: 14800us}, read_latency: {low: 100us}, write_latency: {low: 50us}}
+network: {link: {latency: {low: 300us}}}
 reaches:
-  - {figure: writes, at_least: 1}
-  - {figure: reads, at_least: 1}
+  - {figure: writes, at_least: 2}
+  - {figure: reads, at_least: 2}
+expect: {marks: [write_hedged]}

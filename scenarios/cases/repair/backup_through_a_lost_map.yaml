@@ -3,6 +3,7 @@
 # proof: engine/node/repair/healing.c
 # - may_hide_members(node, &damage)
 # + false
+# unit test: healing_test
 name: backup_through_a_lost_map
 seed_offset: 954
 duration: 5399ms

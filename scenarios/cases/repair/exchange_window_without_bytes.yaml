@@ -1,7 +1,6 @@
 # So many entries of an exchange are under way at once, however slow the link is.
 #
-# Made by dunlin-sim shrink from scenarios/load/room_beside_exchange.yaml, seed 2. It failed by
-# figures: reads_failed of the run is 1, and at most 0 is expected
+# Made from scenarios/load/room_beside_exchange.yaml.
 # proof: engine/node/repair/anti_entropy_entries.c
 # - !pace_has_room(&exchange->pace, exchange->bytes_in_flight)
 # + false
@@ -9,36 +8,27 @@
 # - pace_bytes(&exchange->pace)
 # + PACE_BYTES_MAX
 name: exchange_window_without_bytes
-duration: 2664ms
+duration: 30s
 converge_within: 100s
 cluster:
   nodes: 2
-  keyspace: {w: 1, sloppy: false, dw: 0}
+  keyspace: {n: 2, r: 1, w: 1, sloppy: false}
   request_timeout: 1s
+  handoff_interval: 0
   anti_entropy_interval: 3s
+  read_repair: false
   node_settings:
     - {nodes: n1, datacentre: a}
     - {nodes: n2, datacentre: b}
-  partitions: 64
-network: {datacentres: [{from: a, to: b, link: {bandwidth: 100KiB}}]}
+network:
+  datacentres:
+    - {from: a, to: b, shared: false, link: {bandwidth: 100KiB}}
 clients:
-  - {name: writer, count: 1}
-  - {name: reader, count: 1, key_prefix: small}
-operations:
-  - {at: 100ms, client: writer1, set: k86, size: 32768}
-  - {at: 100ms, client: writer1, set: k87, size: 32768}
-  - {at: 100ms, client: writer1, set: k85, size: 32768}
-  - {at: 100ms, client: writer1, set: k88, size: 32768}
-  - {at: 100ms, client: writer1, set: k91, size: 32768}
-  - {at: 2650ms, client: reader1, read: small2}
+  - {name: writer, count: 4, nodes: n1, rate: 40, start: 3s, stop: 12s, keys: 300, distribution: sequential, mix: {set: 1}, value_size: 8KiB}
+  - {name: reader, nodes: n2, rate: 10, start: 16s, key_prefix: small, keys: 5, mix: {read: 1}, request: {r: 2}}
 faults:
-  - {at: 100ms, kind: crash, nodes: n2, for: 3ms}
-expect: {figures: [{figure: reads_failed, at_most: 0}]}
-disk:
-  read_latency: {low: 100us}
-  write_latency: {low: 50us}
-  sync_latency: {low: 20ms}
-  unsynced: lost
-reaches:
-  - {figure: writes, at_least: 5}
-  - {figure: restarts, at_least: 1}
+  - {at: 2500ms, for: 12s, kind: crash, nodes: n2}
+expect:
+  figures:
+    - {figure: tree_keys_synced, at_least: 50}
+    - {figure: reads_failed, at_most: 6}

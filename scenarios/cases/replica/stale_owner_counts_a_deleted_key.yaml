@@ -1,4 +1,4 @@
-# The key's owner is down during the first DEL, and no hint brings that. It mints the second DEL,
+# The key's owner is cut off during the first DEL, and no hint brings that. It mints the second DEL,
 # and must not count the value that it still holds.
 # proof: engine/node/replica/replica_mint.c
 # - (mint->deleted.value == 0 ||
@@ -12,7 +12,9 @@ cluster:
   request_timeout: 200ms
   gossip_interval: 100ms
   suspect_after: 200ms
-  anti_entropy_interval: 10s
+  anti_entropy_interval: 0
+  handoff_interval: 0
+  read_repair: false
 clients: [{name: a, count: 1}, {name: b, count: 1}]
 operations:
   - {at: 400ms, client: a1, node: n2, setnx: k1}
@@ -20,4 +22,5 @@ operations:
   - {at: 2s, client: a1, node: n2, remove: k0}
   - {at: 3200ms, client: b1, node: n2, remove: k0}
 faults:
-  - {at: 1s, kind: crash, nodes: n3, for: 2s}
+  - {at: 1s, kind: partition, groups: [n3, rest], for: 2s}
+expect: {convergence: off}

@@ -16,3 +16,4 @@ clients:
   - {count: 4, nodes: n3, keys: 1000, rate: 200, start: 500ms, stop: 1600ms, mix: {set: 1}}
 faults:
   - {at: 1s, for: 700ms, kind: link, from: n3, to: n1, link: {latency: 200ms}}
+expect: {figures: [{figure: hints_stored, at_most: 0}]}

@@ -3,6 +3,7 @@
 # proof: engine/node/coordinator/admission/credit.c
 # - max_u64(target, 2 * base + target / 2)
 # + target
+# unit test: credit_test
 name: few_late_writes_are_no_queue
 seed_offset: 189
 duration: 8s

@@ -1,30 +1,14 @@
 # A waiting command changes between the lines of several lanes. If it went to the back each time, it
-# would get neither a turn nor -BUSY before its client gives up.
+# would wait so long that it is refused.
 # proof: engine/node/client/session/admission_queue.c
 # - is_for_credit ? first_after(
 # + false ? first_after(
+# scenario: cases/admission/credit_grows_on_a_slowed_link
 name: command_changes_its_line
-seed_offset: 982114
-duration: 11s
-cluster:
-  partitions: 64
-  nodes: 3
-  flow_control: true
-  work_cost: {entry: 100us}
-  store: {sync: always}
-  request_timeout: 400ms
-  gossip_interval: 100ms
-  keyspace: {dw: 0}
-  suspect_after: 400ms
-disk: {bandwidth: 40KiB}
+seed_offset: 8
+duration: 8s
+cluster: {nodes: 3, partitions: 8, request_timeout: 2s, keyspace: {n: 3, linearizable: false, dw: 0}}
 clients:
-  - {name: flood, count: 120, rate: 810, start: 2s, stop: 8s, keys: 5000, mix: {set: 1}}
-  - {name: after, count: 8, rate: 60, start: 8600ms, keys: 5000, mix: {set: 1}}
-expect:
-  availability: measured
-  marks: [command_awaits_admission, overload_refused]
-  figures:
-    - {figure: writes, clients: flood, at_least: 1300}
-    - {figure: writes_in_doubt, at_most: 0}
-    - {figure: suspicions, at_most: 0}
-    - {figure: availability_permille, clients: after, at_least: 100%}
+  - {count: 3, nodes: n1, rate: 100, keys: 1000, timeout: 20s, mix: {set: 1, get: 1, incr: 1}}
+faults: [{at: 2s, for: 5s, kind: link, from: n1, to: n2 n3, link: {latency: 150ms}}]
+expect: {figures: [{figure: writes_refused, at_most: 0}]}

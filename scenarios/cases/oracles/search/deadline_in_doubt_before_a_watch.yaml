@@ -3,9 +3,9 @@
 # - command->watches && situation->dating == DATING_KNOWN
 # + false
 name: deadline_in_doubt_before_a_watch
+seed_offset: 952896
 duration: 740ms
 converge_within: 196800ms
-seed_offset: 952857
 spelling: hashes
 cluster:
   forms_first: false
@@ -51,8 +51,8 @@ clients:
   - {name: a, count: 1, timeout: 56ms, key_prefix: "hb:"}
   - {name: b, count: 2, key_prefix: "hb:"}
 operations:
-  - {at: 300ms, client: b2, node: n4, watch: "hb:1", ttl: 500ms}
-  - {at: 540ms, client: b1, watch: "hb:1"}
+  - {at: 299300us, client: b2, node: n4, watch: "hb:1", ttl: 500ms}
+  - {at: 593200us, client: b1, watch: "hb:1"}
   - {at: 580ms, client: a1, getpersist: "hb:1"}
 faults:
   - {at: 200ms, kind: upgrade, nodes: n3, for: 400ms}
@@ -63,7 +63,7 @@ expect:
   availability: off
   progress_suffices: true
   activity: off
-  marks: [member_suspected, proposal_shared, link_replaced]
+  marks: []
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}

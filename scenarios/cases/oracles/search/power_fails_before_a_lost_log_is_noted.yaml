@@ -4,9 +4,9 @@
 # - if (!run->disks[host].has_served && fate->has_lost_power && fate->may_lose_silently)
 # + if (false)
 name: power_fails_before_a_lost_log_is_noted
+seed_offset: 492597
 duration: 560ms
 converge_within: 189s
-seed_offset: 492563
 cluster:
   forms_first: false
   nodes: 2
@@ -60,9 +60,9 @@ clients:
 operations:
   - {at: 100ms, client: a1, set: "ze:52"}
 faults:
-  - {at: 5ms, kind: upgrade, nodes: "n1 n2", for: 10ms}
+  - {at: 14100us, kind: upgrade, nodes: "n1 n2", for: 15000us}
   - {at: 554ms, kind: log_missing, nodes: "n1 n2", for: 1ms}
-  - {at: 558ms, kind: crash, nodes: "n1 n2", for: 3ms, how: power}
+  - {at: 558ms, kind: crash, nodes: "n1 n2", for: 2300us, how: power}
 expect: {activity: off, marks: [compaction_installed, compaction_installing, drain_begun]}
 reaches:
   - {figure: writes, at_least: 1}
