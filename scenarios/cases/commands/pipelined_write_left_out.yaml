@@ -1,7 +1,7 @@
 # The last of the pipelined writes that share a round is answered, but not sent.
 # proof: engine/node/client/session/write_chain.c
-# - for (uint32_t i = 1; i < count; i++) {
-# + for (uint32_t i = 2; i < count; i++) {
+# - for (uint32_t i = 1; i < sharers->count; i++) {
+# + for (uint32_t i = 2; i < sharers->count; i++) {
 # scenario: linearizable/pipelines by linearizability regular_reads
 name: pipelined_write_left_out
 proves: "pipelined writes that share a round take effect once, and each gets its own reply"

@@ -4,8 +4,8 @@
 #
 # The bug: The answer of a former owner that is a map behind counts in the place of a next owner's.
 # proof: engine/node/coordinator/read_round.c
-# - if ((status == PEER_OK || status == PEER_UNWRITTEN) && is_no_reader(round, slot)) {
-# + if (status == PEER_FAILED && is_no_reader(round, slot)) {
+# - (answer.status == PEER_OK || answer.status == PEER_UNWRITTEN) && is_no_reader(round, slot)
+# + answer.status == PEER_FAILED && is_no_reader(round, slot)
 # scenario: itself by regular_reads
 name: former_owner_behind_answers
 duration: 3429817102ns

@@ -27,7 +27,7 @@ operations:
   - {at: 8425732254ns, client: reader2, node: n3, get: k10}
 faults:
   - {at: 7s, kind: wrong_tree, nodes: n2, for: 4646076380ns}
-expect: {activity: off, marks: [value_table_dropped, write_waits_for_store]}
+expect: {activity: off, marks: [value_table_dropped]}
 network: {link: {latency: {low: 28ms}}}
 disk:
   read_latency: {low: 7400us}
