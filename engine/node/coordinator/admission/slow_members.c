@@ -184,7 +184,7 @@ bool slow_members_is_backed_up(const struct node *node, uint32_t member) {
            lateness_is_overdue(&slowness_of(node, member)->lateness, &rules, node->now);
 }
 
-/* An answer of long ago may have stood in a queue that has gone. The greeting shows the distance. */
+/* An old answer may have stood in a queue that has gone. The greeting shows the distance. */
 static uint64_t round_trip_to(const struct node *node, uint32_t member) {
     const struct lateness *lateness = &slowness_of(node, member)->lateness;
     uint64_t timeout = node->config.request_timeout.nanoseconds;
