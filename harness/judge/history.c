@@ -68,7 +68,7 @@ struct history *history_create(const struct scenario *scenario) {
     for (enum oracle oracle = 0; oracle < ORACLE_COUNT; oracle++)
         history->truth.is_unneeded &=
             oracle_stays_outside(oracle) || expectations_skip(&scenario->expect, oracle);
-    history->truth.copies = truth_copies_create(history->key_count);
+    history->ledger = ledger_create(history);
     history->truth.disks = truth_disks_create(&scenario->cluster);
     history->truth.clocks = truth_clocks_create();
     history->truth.maps = truth_maps_create(&scenario->cluster);
@@ -107,7 +107,7 @@ void history_destroy(struct history *history) {
     LIST_DEINIT(&history->given);
     sparse_array_destroy(history->keys);
     free(history->sessions);
-    truth_copies_destroy(history->truth.copies);
+    ledger_destroy(history->ledger);
     truth_disks_destroy(history->truth.disks);
     truth_clocks_destroy(history->truth.clocks);
     truth_maps_destroy(history->truth.maps);

@@ -60,9 +60,13 @@ struct write_record {
     uint64_t context_at;
     uint64_t lost_at;      /* when its last copy went, unless it has come back; see lost_writes.h */
     uint64_t stamp;        /* the timestamp of its value; 0: not known */
-    uint64_t dated;        /* the latest timestamp of a version that it may have made */
+    uint64_t dated;        /* the latest timestamp of a version that it may have made; 0: none */
     struct span hidden;    /* in which it counted as expired; see lapses.c */
+    struct span gone;      /* in which no node had it, or what superseded it; see `was_gone` */
     struct shown expected; /* by IFEQ */
+    /* Its entries in the ledger, the newest first. */
+    const struct arrival *last_arrival;
+    struct lost_copy *last_loss;
     int64_t amount;        /* that it adds */
     uint64_t ttl;          /* milliseconds; 0: it sets no deadline, or removes it */
     uint64_t deadline;     /* that its client has made of the ttl; 0: its node does that */
@@ -89,7 +93,11 @@ struct write_record {
     bool adrift;          /* its client gave up, and the node has not heard of it yet */
     bool is_update;       /* an owner reads first, and then draws the timestamp */
     bool has_expired;     /* by some node's clock; see lapses.c */
-    bool is_below_floor;  /* see history_note_below_floor() */
+    /* A node with an old floor has minted it below the true floor. Intact replicas may discard it
+     * as deleted, with all that it has superseded (docs/internals/tombstones.md). */
+    bool is_below_floor;
+    bool is_astray;       /* a node that has lost the cluster map took it for former replicas */
+    bool was_gone;        /* faults have taken its last copy at some time */
     bool met_fallback;    /* a hint of its key was stored before its acknowledgement */
     bool is_declined;     /* it was answered, and its condition did not hold: WRITE_NOT_WRITTEN */
     bool met_text;        /* its increment was declined */
@@ -222,6 +230,7 @@ struct verdict {
 
 struct applications;
 struct figure_witnesses;
+struct ledger;
 struct counters;
 struct replica_samples;
 struct request_log;
@@ -230,6 +239,7 @@ struct updates;
 struct history {
     const struct scenario *scenario;
     struct truth truth;
+    struct ledger *ledger;             /* what became of the writes in the stores */
     struct replica_samples *samples;   /* borrowed; null: nobody looks into replicas */
     struct operation_log *log;         /* null: nobody wants it; see history_keep_log() */
     struct request_log *requests;      /* borrowed: request_log.h */

@@ -46,7 +46,7 @@ static void lose_keys(struct run *run, struct claims *claims, uint32_t host,
         truth_consensus_note_hidden_key(run->history, key, now.nanoseconds);
         replica_samples_forget(run->samples, host, now);
         /* Doubt from an earlier quarantine would keep this loss from being recorded as silent. */
-        ledger_end_doubt(&claims->ledger, key, host, AS_DATA);
+        ledger_end_doubt(claims->ledger, key, host, AS_DATA);
         note_loss(claims, host, key);
     }
 }

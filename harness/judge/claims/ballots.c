@@ -48,7 +48,7 @@ static struct round *round_of(const struct vote *vote, uint64_t ballot) {
 }
 
 static void refute(const struct vote *vote, const char *deed, const char *truth) {
-    struct bytes name = vote->claims->ledger.keys[vote->key].text;
+    struct bytes name = vote->claims->ledger->keys[vote->key].text;
     struct violation *violation = VIOLATION(ORACLE_BALLOTS, {claims_now(vote->claims)},
                                             .key = named(vote->key), .node = named(vote->node));
     violation_take_rule(violation, deed);
@@ -120,7 +120,7 @@ static void note_stored(struct vote *vote, const struct mark_hit *hit) {
     struct entry_key entry;
     struct object object;
     if (!entry_key_decode(hit->key, &entry) || entry.space != ENTRY_DATA || hit->value.size == 0 ||
-        !ledger_find_key(&vote->claims->ledger, entry.key, &vote->key))
+        !ledger_find_key(vote->claims->ledger, entry.key, &vote->key))
         return;
     struct bound *bound = bound_of(vote);
     if (bound->ballot == 0 || !object_decode(hit->value, &object))
@@ -172,11 +172,11 @@ static void demand_majority(const struct vote *vote, struct node_set nodes, cons
 
 void ballots_take(struct ballots *ballots, struct claims *claims, uint32_t node,
                   const struct mark_hit *hit, bool has_new_map) {
-    struct vote vote = {ballots, claims, claims->ledger.history, node, 0};
+    struct vote vote = {ballots, claims, claims->ledger->history, node, 0};
     if (hit->mark == MARK_ENTRY_STORED)
         note_stored(&vote, hit);
     if (hit->mark < MARK_BALLOT_PROMISED || hit->mark > MARK_READ_NOT_CALM ||
-        !ledger_find_key(&claims->ledger, hit->key, &vote.key))
+        !ledger_find_key(claims->ledger, hit->key, &vote.key))
         return;
     if (hit->mark == MARK_PROPOSAL_STORED && vote.history->keys[vote.key].has_ballots)
         updates_note_owner(vote.history, vote.key, node, claims_now(claims));

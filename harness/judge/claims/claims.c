@@ -10,19 +10,19 @@ struct claims *claims_create(struct history *history, const struct beliefs *beli
     struct claims *claims = memory_allocate_zeroed(1, sizeof *claims);
     claims->history = history;
     claims->beliefs = *beliefs;
-    ledger_init(&claims->ledger, history);
-    uint32_t count = claims->ledger.node_count;
+    claims->ledger = history->ledger;
+    uint32_t count = claims->ledger->node_count;
     claims->nodes = memory_allocate_zeroed(count, sizeof *claims->nodes);
     for (uint32_t i = 0; i < count; i++)
         claims->nodes[i].sessions_begun = memory_allocate_zeroed(count, sizeof(uint64_t));
     claims->most_known =
-        memory_allocate_zeroed(claims->ledger.partition_count, sizeof(struct timestamp));
+        memory_allocate_zeroed(claims->ledger->partition_count, sizeof(struct timestamp));
     claims->most_watermark =
-        memory_allocate_zeroed(claims->ledger.partition_count, sizeof(struct timestamp));
-    claims->sample_keys = memory_allocate_zeroed(claims->ledger.partition_count, sizeof(uint32_t));
-    uint32_t left = claims->ledger.partition_count;
+        memory_allocate_zeroed(claims->ledger->partition_count, sizeof(struct timestamp));
+    claims->sample_keys = memory_allocate_zeroed(claims->ledger->partition_count, sizeof(uint32_t));
+    uint32_t left = claims->ledger->partition_count;
     for (uint32_t key = 0; key < history->key_count && left > 0; key++) {
-        uint32_t *sample = &claims->sample_keys[ledger_named_key(&claims->ledger, key)->partition];
+        uint32_t *sample = &claims->sample_keys[ledger_named_key(claims->ledger, key)->partition];
         left -= *sample == 0;
         *sample = *sample == 0 ? key + 1 : *sample;
     }
@@ -32,16 +32,15 @@ struct claims *claims_create(struct history *history, const struct beliefs *beli
 void claims_destroy(struct claims *claims) {
     if (claims == NULL)
         return;
-    for (uint32_t i = 0; i < claims->ledger.node_count; i++) {
+    for (uint32_t i = 0; i < claims->ledger->node_count; i++) {
         claims_forget_suspects(claims, i);
         LIST_DEINIT(&claims->nodes[i].adoptions);
         LIST_DEINIT(&claims->nodes[i].map_records);
         memory_release(claims->nodes[i].sessions_begun);
         memory_release(claims->nodes[i].silent_damages);
-        evidence_deinit(&claims->nodes[i].evidence, claims->ledger.partition_count);
+        evidence_deinit(&claims->nodes[i].evidence, claims->ledger->partition_count);
     }
     memory_release(claims->nodes);
-    ledger_deinit(&claims->ledger);
     memory_release(claims->sample_keys);
     memory_release(claims->most_known);
     memory_release(claims->most_watermark);
@@ -51,7 +50,7 @@ void claims_destroy(struct claims *claims) {
 }
 
 const struct ledger *claims_ledger(const struct claims *claims) {
-    return &claims->ledger;
+    return claims->ledger;
 }
 
 /* --- who is who ------------------------------------------------------------------------------- */
@@ -66,7 +65,7 @@ const char *claims_name(const struct claims *claims, uint32_t node) {
 
 bool claims_roles(const struct claims *claims, uint32_t node, uint32_t key, struct roles *roles) {
     const struct beliefs *beliefs = &claims->beliefs;
-    struct bytes name = ledger_named_key(&claims->ledger, key)->name;
+    struct bytes name = ledger_named_key(claims->ledger, key)->name;
     if (!beliefs->standing(beliefs->context, node, name, &roles->standing))
         return false;
     const struct cluster_map *map = beliefs->map(beliefs->context, node);
@@ -134,7 +133,7 @@ void claims_append_version(const struct claims *claims, const struct version *ve
     else
         append_format(to, "%s#%u", version->deletes ? "delete " : "", version->write);
     text_append(to, " of ");
-    buffer_append(to, claims->ledger.keys[version->key].text);
+    buffer_append(to, claims->ledger->keys[version->key].text);
 }
 
 void claims_append_nodes(const struct claims *claims, struct node_set nodes, struct buffer *to) {

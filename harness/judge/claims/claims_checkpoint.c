@@ -60,8 +60,8 @@ void claims_checkpoint(struct claims *claims, uint32_t node, uint64_t asked, str
     struct buffer name = {0};
     index_entries(entries, &index);
     for (uint32_t key = 0; key < claims->history->key_count; key++) {
-        for (uint32_t i = 0; i < claims->ledger.keys[key].copies.count; i++) {
-            const struct copy *copy = &claims->ledger.keys[key].copies.items[i];
+        for (uint32_t i = 0; i < claims->ledger->keys[key].copies.count; i++) {
+            const struct copy *copy = &claims->ledger->keys[key].copies.items[i];
             if (copy->node != node || copy->is_doubtful)
                 continue;
             buffer_clear(&name);

@@ -22,14 +22,13 @@ static void note_collected(struct claims *claims, uint32_t key, const struct cop
     if (copy->target != AS_DATA || !(is_pruned || claims_only_shrinks(claims, key, copy, next)))
         return;
     /* A key that the node has handed over is gone, as after the drop of a partition. */
-    struct replicas replicas = truth_replicas(claims->ledger.history, key);
+    struct replicas replicas = truth_replicas(claims->ledger->history, key);
     if (next == NULL && !node_set_has(node_set_union(replicas.was, replicas.will), copy->node))
         return;
     for (uint32_t i = 0; i < copy->siblings.count; i++) {
         const struct held_sibling *sibling = &copy->siblings.items[i];
         if (is_pruned || next == NULL || object_sibling(next, sibling->version->dot) == NULL)
-            ledger_note_collected(&claims->ledger, key, copy->node, sibling->at,
-                                  claims_now(claims));
+            ledger_note_collected(claims->ledger, key, copy->node, sibling->at, claims_now(claims));
     }
 }
 
@@ -37,13 +36,13 @@ static void give_away(struct claims *claims, uint32_t key, const struct copy *co
     if (copy == NULL)
         return;
     claims_check_given_away(claims, key, copy);
-    ledger_remove(&claims->ledger, key, copy->node, copy->target);
-    ledger_review(&claims->ledger, key, claims_now(claims));
+    ledger_remove(claims->ledger, key, copy->node, copy->target);
+    ledger_review(claims->ledger, key, claims_now(claims));
 }
 
 static void remove_copy(struct claims *claims, const struct stored *stored) {
     const struct copy *copy =
-        ledger_copy(&claims->ledger, stored->key, stored->node, stored->target);
+        ledger_copy(claims->ledger, stored->key, stored->node, stored->target);
     note_collected(claims, stored->key, copy, NULL);
     give_away(claims, stored->key, copy);
 }
@@ -52,21 +51,21 @@ static void store_updates(struct claims *claims, const struct stored *stored, st
     struct history *history = claims->history;
     const struct key_generations *of_key = &history->updates->generations.keys[stored->key];
     uint32_t effects = of_key->effects.count;
-    generations_store(history, &claims->ledger, stored, &claims->object, now);
-    lapses_note_store(history, &claims->ledger, stored->key, now.nanoseconds);
+    generations_store(history, claims->ledger, stored, &claims->object, now);
+    lapses_note_store(history, claims->ledger, stored->key, now.nanoseconds);
     const struct copy *copy =
-        ledger_copy(&claims->ledger, stored->key, stored->node, stored->target);
+        ledger_copy(claims->ledger, stored->key, stored->node, stored->target);
     for (uint32_t i = 0; effects < of_key->effects.count && i < copy->siblings.count; i++) {
         struct version *version = copy->siblings.items[i].version;
         if (version->generation == of_key->effects.items[effects].steps->generation)
-            ledger_note_change(&claims->ledger, version, &of_key->effects.items[effects++]);
+            ledger_note_change(claims->ledger, version, &of_key->effects.items[effects++]);
     }
 }
 
 /* A node that has lost a map takes writes for partitions that have moved, and drops them when the
  * map comes (docs/guarantees.md, "Traps for operators"). */
 static void note_astray(struct claims *claims, const struct stored *stored, uint32_t first_change) {
-    const struct ledger_key *key = &claims->ledger.keys[stored->key];
+    struct ledger_key *key = &claims->ledger->keys[stored->key];
     struct replicas replicas = truth_replicas(claims->history, stored->key);
     struct roles roles;
     if (!claims_roles(claims, stored->node, stored->key, &roles) ||
@@ -74,8 +73,10 @@ static void note_astray(struct claims *claims, const struct stored *stored, uint
         return;
     for (uint32_t i = first_change; i < key->changes.count; i++) {
         const struct change *change = &key->changes.items[i];
-        if (change->write != 0)
-            truth_note_astray(claims->history, change->write, claims_now(claims));
+        if (change->write != 0) {
+            claims->history->writes[change->write].is_astray = true;
+            key->astray_at = claims_now(claims);
+        }
         change->version->is_excused |= change->steps == NULL;
     }
 }
@@ -85,7 +86,7 @@ static void note_astray(struct claims *claims, const struct stored *stored, uint
  * their clocks have passed it, also if they agree among themselves before. */
 static void note_low_ballot(struct claims *claims, const struct version *minted,
                             uint32_t first_change) {
-    const struct ledger_key *key = &claims->ledger.keys[minted->key];
+    const struct ledger_key *key = &claims->ledger->keys[minted->key];
     uint64_t now = claims_now(claims);
     struct span since_value = {key->reach_of == NULL ? now : key->reach_of->minted_at, now};
     bool is_low = timestamp_is_later(key->reach, minted->at) || key->reach_of == NULL;
@@ -94,12 +95,12 @@ static void note_low_ballot(struct claims *claims, const struct version *minted,
         return;
     for (uint32_t i = first_change; i < key->changes.count; i++) {
         if (key->changes.items[i].write != 0)
-            history_note_below_floor(claims->history, key->changes.items[i].write);
+            claims->history->writes[key->changes.items[i].write].is_below_floor = true;
     }
 }
 
 static void store_copy(struct claims *claims, const struct stored *stored) {
-    struct ledger *ledger = &claims->ledger;
+    struct ledger *ledger = claims->ledger;
     struct instant now = {claims_now(claims)};
     uint32_t changes = ledger->keys[stored->key].changes.count;
     bool is_found = stored->sequence == 0;
@@ -133,7 +134,7 @@ static void note_overwrite(struct claims *claims, const struct stored *stored) {
     damages[stored->key].is_present = false;
     if (claims->is_reading)
         damages[stored->key].regained_at = claims_now(claims);
-    if (copy_is_doubtful(ledger_copy(&claims->ledger, stored->key, stored->node, AS_DATA)))
+    if (copy_is_doubtful(ledger_copy(claims->ledger, stored->key, stored->node, AS_DATA)))
         damages[stored->key].overwritten_at = claims_now(claims);
 }
 
@@ -142,7 +143,7 @@ static bool find_copy(const struct claims *claims, const struct entry_key *entry
                       struct stored *stored) {
     stored->target = entry->space == ENTRY_HINT ? claims_node_of(claims, entry->target) : AS_DATA;
     return (entry->space == ENTRY_DATA || stored->target != AS_DATA) &&
-           ledger_find_key(&claims->ledger, entry->key, &stored->key);
+           ledger_find_key(claims->ledger, entry->key, &stored->key);
 }
 
 void claims_entry(struct claims *claims, uint32_t node, struct bytes name, struct bytes value,
@@ -162,7 +163,7 @@ void claims_entry(struct claims *claims, uint32_t node, struct bytes name, struc
     if (!find_copy(claims, &entry, &stored))
         return;
     stored.digest = hash64(value);
-    claims->ledger.keys[stored.key].was_transferred |= stored.target == node;
+    claims->ledger->keys[stored.key].was_transferred |= stored.target == node;
     note_overwrite(claims, &stored);
     if (value.size == 0)
         remove_copy(claims, &stored);
@@ -171,19 +172,19 @@ void claims_entry(struct claims *claims, uint32_t node, struct bytes name, struc
 }
 
 void claims_partition_dropped(struct claims *claims, uint32_t node, uint32_t partition) {
-    struct ledger *ledger = &claims->ledger;
+    struct ledger *ledger = claims->ledger;
     for (uint32_t key = ledger->first_keys[partition]; key != 0; key = ledger->keys[key - 1].next)
         give_away(claims, key - 1, ledger_copy(ledger, key - 1, node, AS_DATA));
 }
 
 void claims_set_aside(struct claims *claims, struct bytes name) {
     uint32_t key;
-    if (ledger_find_key(&claims->ledger, name, &key))
-        claims->ledger.keys[key].was_set_aside = true;
+    if (ledger_find_key(claims->ledger, name, &key))
+        claims->ledger->keys[key].was_set_aside = true;
 }
 
 void claims_advance(struct claims *claims, uint32_t node, uint64_t written, uint64_t durable) {
-    ledger_advance(&claims->ledger, node, written, durable);
+    ledger_advance(claims->ledger, node, written, durable);
     evidence_note_sync(claims, node, durable);
 }
 
@@ -195,7 +196,7 @@ void claims_stored(struct claims *claims, uint32_t node, uint64_t sequence) {
 
 void claims_append_entry_name(const struct claims *claims, uint32_t key, uint32_t target,
                               struct buffer *to) {
-    const struct ledger_key *record = ledger_named_key(&claims->ledger, key);
+    const struct ledger_key *record = ledger_named_key(claims->ledger, key);
     entry_key_encode(
         &(struct entry_key){.space = target == AS_DATA ? ENTRY_DATA : ENTRY_HINT,
                             .target = target == AS_DATA ? 0 : truth_id_of(claims->history, target),
@@ -217,20 +218,20 @@ bool claims_is_in_range(const struct claims *claims, uint32_t key, uint32_t targ
 
 /* What a reading has just found on the disk is there, whatever the store says of its range. */
 static void doubt(struct claims *claims, uint32_t key, uint32_t node, uint32_t target) {
-    const struct copy *copy = ledger_copy(&claims->ledger, key, node, target);
+    const struct copy *copy = ledger_copy(claims->ledger, key, node, target);
     bool was_found = claims->is_reading && copy != NULL && !copy->is_unread;
-    ledger_doubt(&claims->ledger, key, node, target);
+    ledger_doubt(claims->ledger, key, node, target);
     if (was_found)
-        ledger_note_intact(&claims->ledger, key, node, target);
+        ledger_note_intact(claims->ledger, key, node, target);
 }
 
 void claims_begin_damage(struct claims *claims, uint32_t node) {
-    ledger_remember(&claims->ledger, node);
+    ledger_remember(claims->ledger, node);
 }
 
 void claims_doubt_range(struct claims *claims, uint32_t node, struct bytes from, struct bytes to,
                         bool is_silent) {
-    struct ledger *ledger = &claims->ledger;
+    struct ledger *ledger = claims->ledger;
     struct claimant *claimant = &claims->nodes[node];
     if (claimant->silent_damages == NULL)
         claimant->silent_damages =
@@ -258,13 +259,13 @@ void claims_survived(struct claims *claims, uint32_t node, struct bytes name, st
     struct stored stored;
     if (!entry_key_decode(name, &entry) || !find_copy(claims, &entry, &stored))
         return;
-    const struct copy *copy = ledger_copy(&claims->ledger, stored.key, node, stored.target);
+    const struct copy *copy = ledger_copy(claims->ledger, stored.key, node, stored.target);
     if (copy_is_doubtful(copy) && copy->digest == hash64(value))
-        ledger_note_intact(&claims->ledger, stored.key, node, stored.target);
+        ledger_note_intact(claims->ledger, stored.key, node, stored.target);
 }
 
 void claims_end_damage(struct claims *claims, uint32_t node, bool is_silent) {
-    (void)ledger_find_losses(&claims->ledger, node,
+    (void)ledger_find_losses(claims->ledger, node,
                              &(struct loss_cause){.doubts_silently = is_silent},
                              claims_now(claims));
 }
@@ -277,13 +278,13 @@ void claims_damaged(struct claims *claims, uint32_t node, struct bytes from, str
 }
 
 void claims_replicas_changed(struct claims *claims) {
-    ledger_follow_map(&claims->ledger, claims_now(claims));
+    ledger_follow_map(claims->ledger, claims_now(claims));
 }
 
 /* --- a disk is read --------------------------------------------------------------------------- */
 
 void claims_begin_reading(struct claims *claims, uint32_t node) {
-    struct ledger *ledger = &claims->ledger;
+    struct ledger *ledger = claims->ledger;
     claims->is_reading = true;
     claims->fate = *truth_fate_of(claims->history, node);
     truth_note_disk_read(claims->history, node);
@@ -304,7 +305,7 @@ void claims_begin_reading(struct claims *claims, uint32_t node) {
 
 static void report_lost(struct claims *claims, uint32_t node, const struct remembered *lost) {
     const struct version *version =
-        claims->ledger.keys[lost->key].changes.items[lost->change].version;
+        claims->ledger->keys[lost->key].changes.items[lost->change].version;
     struct falsehood *falsehood = claims_refute(claims, ORACLE_ACKNOWLEDGEMENTS, node, version);
     if (falsehood == NULL)
         return;
@@ -326,7 +327,7 @@ static void remove_unread(struct ledger *ledger, uint32_t key) {
 }
 
 void claims_end_reading(struct claims *claims, uint32_t node) {
-    struct ledger *ledger = &claims->ledger;
+    struct ledger *ledger = claims->ledger;
     for (uint32_t key = 0; key < claims->history->key_count; key++) {
         remove_unread(ledger, key);
         /* Only now is it known whether what was found lies in a damaged range. */
@@ -345,7 +346,7 @@ void claims_end_reading(struct claims *claims, uint32_t node) {
 /* --- a start ---------------------------------------------------------------------------------- */
 
 void claims_sync_policy(struct claims *claims, uint32_t node, bool syncs_always) {
-    claims->ledger.nodes[node].syncs_always = syncs_always;
+    claims->ledger->nodes[node].syncs_always = syncs_always;
 }
 
 void claims_start(struct claims *claims, uint32_t node) {

@@ -42,7 +42,7 @@ static const struct holding *find_extension(const struct claims *claims,
                                             const struct generation *generation,
                                             const struct holding *own, const struct roles *roles,
                                             uint64_t clock) {
-    const struct ledger_key *key = &claims->ledger.keys[generation->key];
+    const struct ledger_key *key = &claims->ledger->keys[generation->key];
     for (uint32_t i = 0; i < key->copies.count; i++) {
         const struct copy *copy = &key->copies.items[i];
         const struct holding *other = generation_held_by(generation, copy);
@@ -90,7 +90,7 @@ static void check_removal(struct claims *claims, const struct version *version,
 static bool leaves(const struct claims *claims, const struct generation *generation,
                    const struct object *next) {
     for (uint32_t i = 0; next != NULL && i < next->sibling_count; i++) {
-        if (ledger_version(&claims->ledger, generation->key, next->siblings[i].dot)->generation ==
+        if (ledger_version(claims->ledger, generation->key, next->siblings[i].dot)->generation ==
             generation)
             return false;
     }
@@ -105,7 +105,7 @@ void claims_check_expired(struct claims *claims, uint32_t key, const struct copy
         struct roles roles;
         if (generation == NULL || !generation->has_had_deadline ||
             !claims_only_shrinks(claims, key, copy, next) || !leaves(claims, generation, next) ||
-            !ledger_is_current(&claims->ledger, version) ||
+            !ledger_is_current(claims->ledger, version) ||
             !claims_roles(claims, copy->node, key, &roles) ||
             !node_set_has(roles.owners, copy->node))
             continue;
@@ -120,7 +120,7 @@ void claims_check_expired(struct claims *claims, uint32_t key, const struct copy
 
 static bool most_clocks_have_shown(const struct claims *claims, uint32_t node, uint64_t time) {
     uint32_t members = 0, shown = 0;
-    for (uint32_t other = 0; other < claims->ledger.node_count; other++) {
+    for (uint32_t other = 0; other < claims->ledger->node_count; other++) {
         members += claims_relies_on(claims, node, other);
         shown += claims->history->updates->clocks.highest[other] >= time;
     }
@@ -136,7 +136,7 @@ void claims_check_shed(struct claims *claims, uint32_t key, uint32_t node) {
         const struct sibling *sibling = &claims->object.siblings[i];
         if ((sibling->flags & SIBLING_SHED) == 0)
             continue;
-        const struct version *version = ledger_version(&claims->ledger, key, sibling->dot);
+        const struct version *version = ledger_version(claims->ledger, key, sibling->dot);
         struct generation *generation = version->generation;
         const uint64_t *clocks = history->updates->clocks.highest;
         uint64_t deadline = sibling_deadline(sibling);
@@ -166,7 +166,7 @@ bool claims_tell_expired(const struct claims *claims, uint64_t due, struct buffe
     for (uint32_t key = 0; key < history->key_count; key++) {
         struct node_set owners = history_owners_of(history, key);
         for (uint32_t node = 0; node_set_next(owners, &node); node++) {
-            const struct copy *copy = ledger_copy(&claims->ledger, key, node, AS_DATA);
+            const struct copy *copy = ledger_copy(claims->ledger, key, node, AS_DATA);
             for (uint32_t i = 0; copy != NULL && !copy->is_doubtful && i < copy->siblings.count;
                  i++) {
                 const struct generation *generation = copy->siblings.items[i].version->generation;

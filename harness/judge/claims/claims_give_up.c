@@ -8,7 +8,7 @@
 /* A copy in a damaged range may be intact, and its node may not know of the damage yet. */
 static bool is_elsewhere(const struct claims *claims, const struct held_sibling *sibling,
                          struct node_set gone) {
-    const struct ledger_key *key = &claims->ledger.keys[sibling->version->key];
+    const struct ledger_key *key = &claims->ledger->keys[sibling->version->key];
     for (uint32_t i = 0; i < key->copies.count; i++) {
         const struct copy *copy = &key->copies.items[i];
         if (!node_set_has(gone, copy->node) && !copy_lacks(copy, sibling))
@@ -22,9 +22,9 @@ static bool must_survive(const struct claims *claims, const struct copy *holder,
                          const struct held_sibling *sibling) {
     const struct version *version = sibling->version;
     struct node_set removed =
-        node_set_common(claims->ledger.given_up, claims->history->nodes_removed);
+        node_set_common(claims->ledger->given_up, claims->history->nodes_removed);
     return version->has_full_quorum && !version->is_excused &&
-           ledger_is_current(&claims->ledger, version) &&
+           ledger_is_current(claims->ledger, version) &&
            !claims_may_be_collected(claims, holder, sibling) &&
            !claims_was_lost_unnoticed(claims, version) &&
            node_set_is_empty(node_set_common(version_nodes(version, COPY_LOST), removed));
@@ -49,7 +49,7 @@ static void check_last_copies(struct claims *claims, uint32_t asked, const struc
 }
 
 void claims_unneeded(struct claims *claims, uint32_t asked, struct node_set nodes) {
-    const struct ledger *ledger = &claims->ledger;
+    const struct ledger *ledger = claims->ledger;
     struct node_set gone = node_set_union(nodes, ledger->given_up);
     for (uint32_t key = 0; key < claims->history->key_count; key++) {
         for (uint32_t i = 0; i < ledger->keys[key].copies.count; i++) {

@@ -56,7 +56,7 @@ struct claimant {
 struct claims {
     struct history *history;
     struct beliefs beliefs;
-    struct ledger ledger;
+    struct ledger *ledger; /* the history's */
     struct claimant *nodes;
     struct timestamp most_promised; /* by any node so far */
     struct timestamp most_minted;   /* likewise */
@@ -87,12 +87,12 @@ static inline bool claims_has_new_map(const struct claims *claims, uint32_t node
 /* Whether some node has claimed to know this time in the key's partition. */
 static inline bool claims_is_known(const struct claims *claims, uint32_t key, struct timestamp at) {
     return !timestamp_is_later(
-        at, claims->most_known[ledger_named_key(&claims->ledger, key)->partition]);
+        at, claims->most_known[ledger_named_key(claims->ledger, key)->partition]);
 }
 
 /* Whether some node's watermark has passed the version. */
 static inline bool claims_is_passed(const struct claims *claims, const struct version *version) {
-    uint32_t partition = claims->ledger.keys[version->key].partition;
+    uint32_t partition = claims->ledger->keys[version->key].partition;
     return !timestamp_is_later(version->at, claims->most_watermark[partition]);
 }
 

@@ -31,7 +31,7 @@ void claims_note_map_record(struct claims *claims, uint32_t node, struct bytes v
 static struct map_record durable_record(const struct claims *claims, uint32_t node) {
     const struct claimant *claimant = &claims->nodes[node];
     for (uint32_t i = claimant->map_records.count; i-- > 0;) {
-        if (claimant->map_records.items[i].sequence <= claims->ledger.nodes[node].durable)
+        if (claimant->map_records.items[i].sequence <= claims->ledger->nodes[node].durable)
             return claimant->map_records.items[i];
     }
     return (struct map_record){0};

@@ -129,11 +129,11 @@ void claims_acknowledged(struct claims *claims, uint32_t node, struct bytes name
                          struct asked_quorums asked) {
     uint32_t key;
     struct roles roles;
-    if (!ledger_find_key(&claims->ledger, name, &key) || !claims_roles(claims, node, key, &roles))
+    if (!ledger_find_key(claims->ledger, name, &key) || !claims_roles(claims, node, key, &roles))
         return;
-    struct version *version = ledger_version(&claims->ledger, key, dot);
+    struct version *version = ledger_version(claims->ledger, key, dot);
     if (version == NULL || version->promised_copies != 0 ||
-        claims->ledger.keys[key].newest->number - version->number >= LEDGER_RECENT)
+        claims->ledger->keys[key].newest->number - version->number >= LEDGER_RECENT)
         return;
     bool is_in_move = roles.standing.phase != MOVING_NOT && !asked.precedes_move;
     asked = as_the_client_asked(claims->history, version, asked);
@@ -186,7 +186,7 @@ void claims_tell_quorum(const struct claims *claims, uint32_t node, const struct
 /* Whether a hint other than `but` is on its way to a member, or to the heirs of a lost owner. */
 static bool is_hinted(const struct claims *claims, uint32_t judge, const struct version *version,
                       const struct roles *roles, const struct copy *but) {
-    const struct ledger_key *key = &claims->ledger.keys[version->key];
+    const struct ledger_key *key = &claims->ledger->keys[version->key];
     for (uint32_t i = 0; i < key->copies.count; i++) {
         const struct copy *copy = &key->copies.items[i];
         if (copy != but && copy->target != AS_DATA && copy_sibling(copy, version) != NULL &&
@@ -229,7 +229,7 @@ static void report_given_away(struct claims *claims, const struct copy *copy,
         return;
     if (copy->target == AS_DATA) {
         append_format(&falsehood->claim, "drops its copy of partition %u",
-                      claims->ledger.keys[version->key].partition);
+                      claims->ledger->keys[version->key].partition);
         text_append(&falsehood->truth, "the replicas are");
         claims_append_nodes(claims, roles->owners, &falsehood->truth);
         text_append(&falsehood->truth, ", and ");
@@ -251,17 +251,17 @@ static void report_given_away(struct claims *claims, const struct copy *copy,
 static bool is_last_returned_copy(const struct claims *claims, const struct copy *copy,
                                   const struct held_sibling *sibling, const struct roles *roles) {
     const struct version *version = sibling->version;
-    const struct ledger_key *key = &claims->ledger.keys[version->key];
+    const struct ledger_key *key = &claims->ledger->keys[version->key];
     if (copy->target != AS_DATA || node_set_has(roles->owners, copy->node) ||
         !version_has(version, copy->node, COPY_LOST) || version->promised_copies == 0 ||
-        version_has_ended(version) || !ledger_is_current(&claims->ledger, version))
+        version_has_ended(version) || !ledger_is_current(claims->ledger, version))
         return false;
     struct node_set holders = version_nodes(version, DATA_STORED);
     if (key->was_set_aside || !node_set_is_empty(version_nodes(version, COPY_DISCARDED)) ||
         node_set_meets(node_set_minus(holders, version_nodes(version, COPY_LOST)), roles->owners))
         return false;
     /* A replica that still had it when this disk came back has taken it over. */
-    const struct history *history = claims->ledger.history;
+    const struct history *history = claims->ledger->history;
     for (uint32_t node = 0; node_set_next(holders, &node); node++) {
         if (node_set_has(roles->owners, node) &&
             truth_data_lost_at(history, node) > truth_data_lost_at(history, copy->node))
@@ -281,7 +281,7 @@ static void report_last_copy(struct claims *claims, const struct copy *copy,
     if (falsehood == NULL)
         return;
     append_format(&falsehood->claim, "drops its keys of partition %u as handed over",
-                  claims->ledger.keys[version->key].partition);
+                  claims->ledger->keys[version->key].partition);
     text_append(&falsehood->truth, "its disk has brought back the last copy of ");
     claims_append_version(claims, version, &falsehood->truth);
     claims_fail(claims, ORACLE_HANDOVER);
@@ -293,13 +293,13 @@ void claims_check_given_away(struct claims *claims, uint32_t key, const struct c
         return;
     struct node_set receivers = node_set_has(roles_staying(&roles), copy->target)
                                     ? node_set_of(copy->target)
-                                    : node_set_first(claims->ledger.node_count);
+                                    : node_set_first(claims->ledger->node_count);
     for (uint32_t i = 0; i < copy->siblings.count; i++) {
         const struct version *version = copy->siblings.items[i].version;
         if (is_last_returned_copy(claims, copy, &copy->siblings.items[i], &roles))
             report_last_copy(claims, copy, version);
         /* What a receiver discards below its `known` is the concern of the watermark's oracle. */
-        if (!ledger_is_current(&claims->ledger, version) || version->is_excused ||
+        if (!ledger_is_current(claims->ledger, version) || version->is_excused ||
             node_set_meets(version_nodes(version, COPY_DISCARDED), receivers) ||
             (version_has_ended(version) && copy->target == AS_DATA))
             continue;
@@ -314,7 +314,7 @@ void claims_check_given_away(struct claims *claims, uint32_t key, const struct c
 /* A hint for a removed member goes with it. That is a fault only if the acknowledgement needed it:
  * not if as many other copies as it promised were destroyed. */
 static bool is_held_by_a_sound_disk(const struct claims *claims, const struct version *version) {
-    const struct ledger_key *key = &claims->ledger.keys[version->key];
+    const struct ledger_key *key = &claims->ledger->keys[version->key];
     bool was_spare = node_set_count(version_nodes(version, COPY_LOST)) >= version->promised_copies;
     for (uint32_t i = 0; i < key->copies.count; i++) {
         const struct copy *copy = &key->copies.items[i];
@@ -331,7 +331,7 @@ static bool is_held_by_a_sound_disk(const struct claims *claims, const struct ve
 static uint32_t copies_to_hand_over(const struct claims *claims, uint32_t node,
                                     const struct version *version, const struct roles *roles) {
     if (!version->has_full_quorum || version->is_excused ||
-        !ledger_is_current(&claims->ledger, version) ||
+        !ledger_is_current(claims->ledger, version) ||
         (version_has_ended(version) && claims_is_passed(claims, version)) ||
         claims_was_lost_unnoticed(claims, version) || !is_held_by_a_sound_disk(claims, version) ||
         is_hinted(claims, node, version, roles, NULL))
@@ -349,7 +349,7 @@ static uint32_t copies_to_hand_over(const struct claims *claims, uint32_t node,
 }
 
 void claims_check_handover(struct claims *claims, uint32_t node, uint32_t key) {
-    const struct ledger_key *record = &claims->ledger.keys[key];
+    const struct ledger_key *record = &claims->ledger->keys[key];
     struct roles roles;
     if (record->open.count == 0 || !claims_roles(claims, node, key, &roles) ||
         roles.standing.phase == MOVING_FILLING)

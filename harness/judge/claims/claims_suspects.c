@@ -16,7 +16,7 @@ static bool lacks_version(const struct claims *claims, const struct copy *own,
         const struct held_sibling *sibling = &holder->siblings.items[i];
         const struct version *version = sibling->version;
         if (copy_lacks(own, sibling) &&
-            (ledger_is_current(&claims->ledger, version) ||
+            (ledger_is_current(claims->ledger, version) ||
              !claims_is_known(claims, version->key, timestamp_later(sibling->at, version->at))))
             return true;
     }
@@ -42,8 +42,8 @@ static bool counts(const struct claims *claims, uint32_t node, const struct copy
 }
 
 static bool is_suspect(const struct claims *claims, uint32_t node, uint32_t key, copy_test *test) {
-    const struct ledger_key *record = &claims->ledger.keys[key];
-    const struct copy *own = ledger_copy(&claims->ledger, key, node, AS_DATA);
+    const struct ledger_key *record = &claims->ledger->keys[key];
+    const struct copy *own = ledger_copy(claims->ledger, key, node, AS_DATA);
     struct roles roles;
     bool has_roles = false;
     for (uint32_t i = 0; i < record->copies.count; i++) {
@@ -64,7 +64,7 @@ static bool is_suspect(const struct claims *claims, uint32_t node, uint32_t key,
 const struct suspects *claims_suspects(struct claims *claims, uint32_t node, uint32_t partition,
                                        enum suspicion suspicion) {
     static const struct suspects NONE = {0};
-    const struct ledger *ledger = &claims->ledger;
+    const struct ledger *ledger = claims->ledger;
     struct claimant *claimant = &claims->nodes[node];
     if (ledger->last_changed[partition] == 0)
         return &NONE;
@@ -92,7 +92,7 @@ const struct suspects *claims_suspects(struct claims *claims, uint32_t node, uin
 
 void claims_forget_suspects(struct claims *claims, uint32_t node) {
     struct claimant *claimant = &claims->nodes[node];
-    for (uint32_t i = 0; claimant->suspects != NULL && i < claims->ledger.partition_count; i++) {
+    for (uint32_t i = 0; claimant->suspects != NULL && i < claims->ledger->partition_count; i++) {
         for (uint32_t suspicion = 0; suspicion < SUSPICIONS; suspicion++)
             LIST_DEINIT(&claimant->suspects[i][suspicion]);
     }

@@ -25,7 +25,7 @@ static void report_session(struct claims *claims, uint32_t node, const struct co
     if (falsehood == NULL)
         return;
     append_format(&falsehood->claim, "has compared partition %u",
-                  claims->ledger.keys[sibling->version->key].partition);
+                  claims->ledger->keys[sibling->version->key].partition);
     claims_append_move(claims, roles, &falsehood->claim);
     append_format(&falsehood->claim, " with %s in a session that began at %.6f s",
                   claims_name(claims, holder->node),
@@ -52,8 +52,8 @@ static void check_compared(struct claims *claims, uint32_t node, uint32_t peer, 
     if (was_loss_hidden(&claims->nodes[node], peer, key) ||
         has_regained(&claims->nodes[peer], key, claims->nodes[node].sessions_begun[peer]))
         return;
-    const struct copy *own = ledger_copy(&claims->ledger, key, node, AS_DATA);
-    const struct copy *theirs = ledger_copy(&claims->ledger, key, peer, AS_DATA);
+    const struct copy *own = ledger_copy(claims->ledger, key, node, AS_DATA);
+    const struct copy *theirs = ledger_copy(claims->ledger, key, peer, AS_DATA);
     for (uint32_t i = 0; theirs != NULL && !theirs->is_doubtful && i < theirs->siblings.count;
          i++) {
         const struct held_sibling *sibling = &theirs->siblings.items[i];
@@ -68,7 +68,7 @@ static void check_compared(struct claims *claims, uint32_t node, uint32_t peer, 
 
 void claims_session_complete(struct claims *claims, uint32_t node, uint64_t peer_id,
                              struct bytes trees) {
-    const struct ledger *ledger = &claims->ledger;
+    const struct ledger *ledger = claims->ledger;
     uint32_t peer = claims_node_of(claims, peer_id), tree;
     if (peer == SCENARIO_NODES_MAX)
         return;
@@ -98,7 +98,7 @@ void claims_session_gave(struct claims *claims, uint32_t node, uint64_t peer_id,
         return; /* a node with space owes a whole session */
     for (size_t at = 0; at < trees.size; at += sizeof tree) {
         memcpy(&tree, trees.data + at, sizeof tree);
-        if (partition_of_tree(tree) < claims->ledger.partition_count)
+        if (partition_of_tree(tree) < claims->ledger->partition_count)
             evidence_note_giving(claims, node, peer, partition_of_tree(tree));
     }
 }
@@ -133,7 +133,7 @@ static void demand_sessions(struct claims *claims, enum oracle oracle, uint32_t 
 static bool guesses_wrongly(const struct claims *claims, uint32_t node, uint32_t partition,
                             const struct roles *roles) {
     struct key_standing guess;
-    struct bytes key = claims->ledger.keys[claims->sample_keys[partition] - 1].name;
+    struct bytes key = claims->ledger->keys[claims->sample_keys[partition] - 1].name;
     bool is_wrong = false;
     if (claims->beliefs.map(claims->beliefs.context, node) != NULL ||
         !claims->beliefs.standing(claims->beliefs.context, node, key, &guess))
@@ -147,7 +147,7 @@ void claims_in_sync(struct claims *claims, uint32_t node, uint32_t partition) {
     struct process_evidence *process = &claims->nodes[node].evidence.process;
     struct roles roles;
     /* The first comparison is the repair, even if the node then has no role that can be judged. */
-    if (partition < claims->ledger.partition_count &&
+    if (partition < claims->ledger->partition_count &&
         evidence_of(claims, node, partition)->repaired == 0)
         evidence_of(claims, node, partition)->repaired = process->stored;
     if (claims_has_new_map(claims, node) || !evidence_roles(claims, node, partition, &roles) ||
@@ -159,14 +159,14 @@ void claims_in_sync(struct claims *claims, uint32_t node, uint32_t partition) {
 }
 
 void claims_healed(struct claims *claims, uint32_t node, struct bytes from, struct bytes to) {
-    for (uint32_t i = 0; i < claims->ledger.partition_count; i++) {
+    for (uint32_t i = 0; i < claims->ledger->partition_count; i++) {
         const struct partition_evidence *evidence = evidence_of(claims, node, i);
         struct roles roles;
         if (evidence->damaged_at == 0 || !evidence_roles(claims, node, i, &roles) ||
             !claims_is_in_range(claims, claims->sample_keys[i] - 1, AS_DATA, from, to))
             continue;
         bool is_open = evidence_open_loss(claims, node, i, &roles) != 0;
-        if (is_open || claims->ledger.nodes[node].durable < evidence->repaired)
+        if (is_open || claims->ledger->nodes[node].durable < evidence->repaired)
             CLAIMS_REFUTE(claims, ORACLE_IN_SYNC, node,
                           "ends a quarantine in partition %u, but it has not %s", i,
                           is_open ? "compared with all replicas" : "synced the repair");
@@ -181,15 +181,15 @@ static bool is_transferred(const struct claims *claims, uint32_t key, const stru
         const struct version *version = hint->siblings.items[i].version;
         struct node_set others =
             node_set_minus(version_nodes(version, HINT_SYNCED), node_set_of(hint->node));
-        if (ledger_is_current(&claims->ledger, version) && node_set_is_empty(others))
+        if (ledger_is_current(claims->ledger, version) && node_set_is_empty(others))
             return false;
     }
-    return claims->ledger.keys[key].was_transferred;
+    return claims->ledger->keys[key].was_transferred;
 }
 
 /* A leaving node takes its hints along. Those for other leaving nodes it passes on, and keeps. */
 static void check_hints_left(struct claims *claims, uint32_t node, uint32_t key) {
-    const struct ledger_key *record = &claims->ledger.keys[key];
+    const struct ledger_key *record = &claims->ledger->keys[key];
     for (uint32_t i = 0; i < record->copies.count; i++) {
         const struct copy *hint = &record->copies.items[i];
         struct roles roles;
@@ -218,14 +218,14 @@ static bool has_done_with_giving(struct claims *claims, uint32_t node, uint32_t 
 /* Nobody waits for the partitions of a leaving node. */
 static void check_ready(struct claims *claims, uint32_t node) {
     uint64_t streamed = claims->nodes[node].evidence.process.streamed;
-    for (uint32_t i = 0; i < claims->ledger.partition_count; i++) {
+    for (uint32_t i = 0; i < claims->ledger->partition_count; i++) {
         struct roles roles;
         if (!evidence_roles(claims, node, i, &roles) || !owes_comparison(&roles, node) ||
             node_set_has(roles.leaving, node))
             continue;
         if (!has_done_with_giving(claims, node, i, &roles))
             demand_sessions(claims, ORACLE_HANDOVER, node, i, &roles);
-        if (claims->ledger.nodes[node].durable < streamed)
+        if (claims->ledger->nodes[node].durable < streamed)
             CLAIMS_REFUTE(claims, ORACLE_HANDOVER, node,
                           "is ready to move partition %u, but has not synced what it got", i);
     }
@@ -250,7 +250,7 @@ void claims_gossip(struct claims *claims, uint32_t node, const struct member_hor
 /* --- hints ------------------------------------------------------------------------------------ */
 
 void claims_cleared(struct claims *claims, uint32_t node, struct node_set asked) {
-    const struct ledger *ledger = &claims->ledger;
+    const struct ledger *ledger = claims->ledger;
     rises_note(&claims->nodes[node].evidence.clearances, claims_now(claims), claims_now(claims));
     for (uint32_t other = 0; other < claims->history->scenario->cluster.founder_count; other++) {
         if (other != node && !node_set_has(asked, other) && claims_relies_on(claims, node, other))

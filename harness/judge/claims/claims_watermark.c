@@ -20,7 +20,7 @@ static void append_stamped(const struct claims *claims, struct timestamp at, str
 static void append_known(const struct claims *claims, uint32_t key, const struct roles *roles,
                          struct buffer *to) {
     append_format(to, "knows all writes of partition %u",
-                  ledger_named_key(&claims->ledger, key)->partition);
+                  ledger_named_key(claims->ledger, key)->partition);
     claims_append_move(claims, roles, to);
     text_append(to, " up to timestamp ");
     claims_append_timestamp(claims, roles->standing.known, to);
@@ -44,7 +44,7 @@ static const struct held_sibling *find_deleted(const struct copy *own, const str
 static const struct copy *find_unaware(const struct claims *claims, const struct copy *own,
                                        const struct held_sibling *tombstone) {
     const struct version *version = tombstone->version;
-    const struct ledger_key *key = &claims->ledger.keys[version->key];
+    const struct ledger_key *key = &claims->ledger->keys[version->key];
     for (uint32_t i = 0; !own->is_doubtful && i < key->copies.count; i++) {
         const struct copy *holder = &key->copies.items[i];
         struct roles roles;
@@ -63,7 +63,7 @@ bool claims_may_be_collected(const struct claims *claims, const struct copy *hol
     const struct version *version = sibling->version;
     if (!claims_is_known(claims, version->key, sibling->at))
         return false;
-    return version->is_excused || !ledger_is_current(&claims->ledger, version) ||
+    return version->is_excused || !ledger_is_current(claims->ledger, version) ||
            (version_has_ended(version) &&
             (holder == NULL || find_unaware(claims, holder, sibling) == NULL));
 }
@@ -80,13 +80,13 @@ static bool can_reach_owners(const struct claims *claims, uint32_t node, const s
 
 static void check_known_against(struct claims *claims, uint32_t node, uint32_t key,
                                 const struct copy *holder) {
-    const struct copy *own = ledger_copy(&claims->ledger, key, node, AS_DATA);
+    const struct copy *own = ledger_copy(claims->ledger, key, node, AS_DATA);
     for (uint32_t i = 0; i < holder->siblings.count; i++) {
         const struct held_sibling *sibling = &holder->siblings.items[i];
         const struct version *version = sibling->version;
         struct roles roles;
         if (!claims_is_known(claims, key, version->at) || !copy_lacks(own, sibling) ||
-            !ledger_is_current(&claims->ledger, version) ||
+            !ledger_is_current(claims->ledger, version) ||
             !claims_roles(claims, node, key, &roles) ||
             timestamp_is_later(version->at, roles.standing.known) ||
             !claims_must_keep(version, &roles) || !can_reach_owners(claims, node, holder, &roles))
@@ -108,7 +108,7 @@ static void check_known_against(struct claims *claims, uint32_t node, uint32_t k
 }
 
 void claims_check_known(struct claims *claims, uint32_t node, uint32_t key) {
-    const struct ledger_key *record = &claims->ledger.keys[key];
+    const struct ledger_key *record = &claims->ledger->keys[key];
     for (uint32_t i = 0; i < record->copies.count; i++)
         check_known_against(claims, node, key, &record->copies.items[i]);
 }
@@ -138,14 +138,14 @@ void claims_tell_discard(const struct claims *claims, uint32_t node, const struc
 void claims_discarded(struct claims *claims, uint32_t node, struct bytes name, struct dot dot) {
     uint32_t key;
     struct roles roles;
-    struct version *version = ledger_find_key(&claims->ledger, name, &key)
-                                  ? ledger_version(&claims->ledger, key, dot)
+    struct version *version = ledger_find_key(claims->ledger, name, &key)
+                                  ? ledger_version(claims->ledger, key, dot)
                                   : NULL;
     if (version == NULL)
         return;
     version_note(version, node, COPY_DISCARDED);
-    if (copy_is_doubtful(ledger_copy(&claims->ledger, key, node, AS_DATA)) ||
-        version_has_ended(version) || !ledger_is_current(&claims->ledger, version) ||
+    if (copy_is_doubtful(ledger_copy(claims->ledger, key, node, AS_DATA)) ||
+        version_has_ended(version) || !ledger_is_current(claims->ledger, version) ||
         !claims_roles(claims, node, key, &roles) || !claims_must_keep(version, &roles))
         return;
     struct falsehood *falsehood = claims_refute(claims, ORACLE_WATERMARK, node, version);
@@ -181,7 +181,7 @@ static void check_hint(struct claims *claims, const struct copy *hint) {
 }
 
 void claims_promise(struct claims *claims, uint32_t node, struct timestamp promised) {
-    const struct ledger *ledger = &claims->ledger;
+    const struct ledger *ledger = claims->ledger;
     if (timestamp_is_later(promised, claims->most_promised))
         claims->most_promised = promised;
     if (!timestamp_is_later(promised, claims->nodes[node].promised))
@@ -207,12 +207,12 @@ static void note_below_floor(struct history *history, struct version *version) {
     if (version->generation != NULL)
         version->generation->is_below_floor = true;
     if (version->write != 0)
-        history_note_below_floor(history, version->write);
+        history->writes[version->write].is_below_floor = true;
     bool is_unknown_delete = version->deletes && version->write == 0;
     uint32_t id = is_unknown_delete ? history->keys[version->key].last_delete : 0;
     for (; id != 0; id = history->writes[id].previous_delete) {
         if (history->writes[id].deletes && history->writes[id].outcome == WRITE_UNDER_WAY)
-            history_note_below_floor(history, id);
+            history->writes[id].is_below_floor = true;
     }
 }
 
@@ -232,7 +232,7 @@ void claims_note_replaced(struct claims *claims, uint32_t node) {
         return;
     claims->has_former_disk = true;
     for (uint32_t key = 0; key < claims->history->key_count; key++) {
-        for (struct version *it = claims->ledger.keys[key].newest; it != NULL; it = it->older)
+        for (struct version *it = claims->ledger->keys[key].newest; it != NULL; it = it->older)
             excuse_if_outranked(claims, it);
     }
 }
@@ -250,7 +250,7 @@ void claims_check_minted(struct claims *claims, struct version *version) {
         report_promise(claims, minter, version, "it mints ");
     if (truth_has_old_floor(claims->history, minter))
         note_below_floor(claims->history, version);
-    for (uint32_t node = 0; node < claims->ledger.node_count; node++) {
+    for (uint32_t node = 0; node < claims->ledger->node_count; node++) {
         if (node != minter)
             claims_check_known(claims, node, version->key);
     }
@@ -283,7 +283,7 @@ static void report_unaware(struct claims *claims, const struct copy *own,
 
 static void check_hints_know(struct claims *claims, const struct copy *own,
                              const struct held_sibling *tombstone, struct timestamp watermark) {
-    const struct ledger_key *key = &claims->ledger.keys[tombstone->version->key];
+    const struct ledger_key *key = &claims->ledger->keys[tombstone->version->key];
     for (uint32_t i = 0; !own->is_doubtful && i < key->copies.count; i++) {
         const struct copy *hint = &key->copies.items[i];
         if (claims_is_sound_hint(claims, hint) && find_deleted(own, hint, tombstone) != NULL &&
@@ -297,7 +297,7 @@ void claims_check_stale_hints(struct claims *claims, uint32_t node, uint32_t par
     const struct suspects *keys =
         claims_suspects(claims, node, partition, SUSPICION_UNHEARD_DELETE);
     for (uint32_t at = 0; at < keys->count; at++) {
-        const struct copy *own = ledger_copy(&claims->ledger, keys->items[at], node, AS_DATA);
+        const struct copy *own = ledger_copy(claims->ledger, keys->items[at], node, AS_DATA);
         for (uint32_t i = 0; own != NULL && i < own->siblings.count; i++) {
             const struct held_sibling *sibling = &own->siblings.items[i];
             if (sibling->version->deletes && !timestamp_is_later(sibling->version->at, watermark))
@@ -309,7 +309,7 @@ void claims_check_stale_hints(struct claims *claims, uint32_t node, uint32_t par
 bool claims_only_shrinks(const struct claims *claims, uint32_t key, const struct copy *copy,
                          const struct object *next) {
     for (uint32_t i = 0; next != NULL && i < next->sibling_count; i++) {
-        if (copy_sibling(copy, ledger_version(&claims->ledger, key, next->siblings[i].dot)) == NULL)
+        if (copy_sibling(copy, ledger_version(claims->ledger, key, next->siblings[i].dot)) == NULL)
             return false;
     }
     return true;

@@ -55,8 +55,7 @@ static bool take_up(struct decisions *decisions, const struct decision *decision
                     struct matter *matter) {
     uint32_t key;
     begin_matter(decisions, decision, matter);
-    return ledger_find_key(&decisions->claims->ledger, decision->key, &key) &&
-           take_key(matter, key);
+    return ledger_find_key(decisions->claims->ledger, decision->key, &key) && take_key(matter, key);
 }
 
 static struct quorum_rule rule_of(const struct matter *matter, struct node_set replicas,
@@ -69,7 +68,7 @@ static struct quorum_rule rule_of(const struct matter *matter, struct node_set r
 static void refute(const struct matter *matter, enum oracle oracle, const char *deed,
                    struct buffer *truth) {
     const struct claims *claims = matter->decisions->claims;
-    struct bytes name = claims->ledger.keys[matter->key].text;
+    struct bytes name = claims->ledger->keys[matter->key].text;
     struct violation *violation = VIOLATION(oracle, {claims_now(claims)}, .key = named(matter->key),
                                             .node = named(matter->node));
     violation_take_rule(violation, deed);
@@ -125,7 +124,7 @@ static void demand_sync(const struct matter *matter, const char *deed) {
                      node_set_has(matter->witnesses, matter->node) ||
                      node_set_has(matter->roles.uncounted, matter->node);
     struct claims *claims = matter->decisions->claims;
-    uint32_t partition = claims->ledger.keys[matter->key].partition;
+    uint32_t partition = claims->ledger->keys[matter->key].partition;
     bool has_lost = evidence_open_loss(claims, matter->node, partition, &matter->roles) != 0;
     if (is_reader && matter->roles.standing.is_in_sync && !has_lost)
         return;
@@ -154,7 +153,7 @@ static bool lists_key(const struct matter *matter, uint32_t first, struct bytes 
 
 void decisions_check_list(struct decisions *decisions, const struct decision *decision,
                           uint32_t first, struct bytes in_sync, bool was_doubted) {
-    const struct ledger *ledger = &decisions->claims->ledger;
+    const struct ledger *ledger = decisions->claims->ledger;
     struct matter matter = {0};
     begin_matter(decisions, decision, &matter);
     note_own_answer(&matter, (struct answer){.kind = PEER_LIST_REPLY, .payload = in_sync});
@@ -224,7 +223,7 @@ static bool writes_back(const struct keyspace_config *keyspace, uint8_t r) {
 static struct node_set shown_to_hold(const struct matter *matter, struct bytes encoded) {
     const struct claims *claims = matter->decisions->claims;
     const struct object *object = &matter->decisions->object;
-    const struct copy *own = ledger_copy(&claims->ledger, matter->key, matter->node, AS_DATA);
+    const struct copy *own = ledger_copy(claims->ledger, matter->key, matter->node, AS_DATA);
     struct node_set holders = senders(matter, PEER_WRITE_REPLY);
     struct buffer key = {0};
     history_full_key(claims->history, matter->key, &key);
@@ -237,7 +236,7 @@ static struct node_set shown_to_hold(const struct matter *matter, struct bytes e
     node_set_add(&holders, matter->node);
     for (uint32_t i = 0; i < object->sibling_count; i++) {
         struct held_sibling held = {
-            .version = ledger_version(&claims->ledger, matter->key, object->siblings[i].dot),
+            .version = ledger_version(claims->ledger, matter->key, object->siblings[i].dot),
             .at = object->siblings[i].at};
         if (held.version != NULL && !version_has(held.version, matter->node, DATA_STORED) &&
             !copy_knows(own, &held) && !claims_may_be_collected(claims, NULL, &held))
@@ -374,7 +373,7 @@ static bool is_in_every_walk(const struct history *history, uint32_t key, uint32
 
 void decisions_check_page(struct decisions *decisions, const struct decision *decision,
                           uint32_t first, uint32_t end) {
-    const struct ledger *ledger = &decisions->claims->ledger;
+    const struct ledger *ledger = decisions->claims->ledger;
     struct matter matter = {0};
     begin_matter(decisions, decision, &matter);
     uint32_t apart = databases_apart(decisions->history->scenario);
@@ -394,7 +393,7 @@ void decisions_check_page(struct decisions *decisions, const struct decision *de
 static void demand_query(const struct matter *matter, struct dot dot) {
     const struct history *history = matter->decisions->history;
     const struct version *minted =
-        ledger_version(&matter->decisions->claims->ledger, matter->key, dot);
+        ledger_version(matter->decisions->claims->ledger, matter->key, dot);
     if (minted == NULL || minted->deletes || minted->write == 0 ||
         key_is_rewritten(&history->keys[matter->key]))
         return;
@@ -418,7 +417,7 @@ void decisions_check_mint(struct decisions *decisions, const struct decision *de
     if (!decisions_lacks_floor(decisions, decision->node))
         return;
     struct node_set unmet = node_set_minus(matter.roles.owners, matter.roles.leaving);
-    for (uint32_t node = 0; node < decisions->claims->ledger.node_count; node++) {
+    for (uint32_t node = 0; node < decisions->claims->ledger->node_count; node++) {
         if (decider->tap.floors[node] == FLOOR_TOLD_VALID)
             return;
         if (node == matter.node || decider->tap.floors[node] == FLOOR_TOLD)

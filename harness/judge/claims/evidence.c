@@ -29,7 +29,7 @@ struct partition_evidence *evidence_of(struct claims *claims, uint32_t node, uin
     struct evidence *evidence = &claims->nodes[node].evidence;
     if (evidence->partitions == NULL)
         evidence->partitions =
-            memory_allocate_zeroed(claims->ledger.partition_count, sizeof *evidence->partitions);
+            memory_allocate_zeroed(claims->ledger->partition_count, sizeof *evidence->partitions);
     return &evidence->partitions[partition];
 }
 
@@ -37,7 +37,7 @@ struct partition_evidence *evidence_of(struct claims *claims, uint32_t node, uin
 void evidence_note_start(struct claims *claims, uint32_t node) {
     struct evidence *evidence = &claims->nodes[node].evidence;
     evidence->process = (struct process_evidence){0};
-    for (uint32_t i = 0; evidence->partitions != NULL && i < claims->ledger.partition_count; i++) {
+    for (uint32_t i = 0; evidence->partitions != NULL && i < claims->ledger->partition_count; i++) {
         evidence->partitions[i].may_know = evidence->partitions[i].proved;
         evidence->partitions[i].damaged_at = evidence->partitions[i].repaired = 0;
     }

@@ -13,7 +13,7 @@ static double in_seconds(const struct claims *claims, struct timestamp at) {
 /* A node with an older map still counts a member that those with the newest leave out. */
 static bool is_member(const struct claims *claims, uint32_t node, uint32_t other) {
     return claims_relies_on(claims, node, other) && claims->history->members[other].gone == 0 &&
-           !node_set_has(claims->ledger.given_up, other);
+           !node_set_has(claims->ledger->given_up, other);
 }
 
 /* --- promises --------------------------------------------------------------------------------- */
@@ -85,7 +85,7 @@ static struct timestamp least_promise(const struct claims *claims, uint32_t node
 void claims_learned(struct claims *claims, uint32_t node, enum learning learning) {
     struct process_evidence *process = &claims->nodes[node].evidence.process;
     process->learned[learning] = process->compared;
-    for (uint32_t i = 0; i < claims->ledger.partition_count; i++) {
+    for (uint32_t i = 0; i < claims->ledger->partition_count; i++) {
         struct roles roles;
         if (!evidence_roles(claims, node, i, &roles))
             continue;
@@ -132,7 +132,7 @@ void evidence_note_known(struct claims *claims, uint32_t node, uint32_t partitio
         evidence->proved = timestamp_later(evidence->proved, its->proved);
         evidence->proved_since = larger_of(evidence->proved_since, its->proved_since);
         evidence->may_know = timestamp_later(evidence->may_know, its->proved);
-    } else if (claims->ledger.nodes[node].durable < process->learned[learning]) {
+    } else if (claims->ledger->nodes[node].durable < process->learned[learning]) {
         CLAIMS_REFUTE(claims, ORACLE_WATERMARK, node,
                       "knows more of partition %u, but has not synced what its sessions brought",
                       partition);
@@ -146,7 +146,7 @@ void evidence_note_known(struct claims *claims, uint32_t node, uint32_t partitio
 /* A node may come to know more in several ways in one step. */
 void claims_step_ends(struct claims *claims, uint32_t node) {
     struct process_evidence *process = &claims->nodes[node].evidence.process;
-    for (uint32_t i = 0; process->knows_more && i < claims->ledger.partition_count; i++) {
+    for (uint32_t i = 0; process->knows_more && i < claims->ledger->partition_count; i++) {
         struct roles roles;
         if (evidence_roles(claims, node, i, &roles))
             demand_proof(claims, node, i, &roles,
@@ -186,9 +186,9 @@ static void demand_known(struct claims *claims, uint32_t node, struct timestamp 
 }
 
 void claims_watermark(struct claims *claims, uint32_t node, struct timestamp watermark) {
-    for (uint32_t i = 0; i < claims->ledger.partition_count; i++)
+    for (uint32_t i = 0; i < claims->ledger->partition_count; i++)
         claims->most_watermark[i] = timestamp_later(claims->most_watermark[i], watermark);
-    for (uint32_t other = 0; other < claims->ledger.node_count; other++)
+    for (uint32_t other = 0; other < claims->ledger->node_count; other++)
         demand_known(claims, node, watermark, other, claims->nodes[other].evidence.known_told);
 }
 
@@ -209,9 +209,9 @@ static bool roles_of(struct claims *claims, uint32_t node, struct bytes name, ui
                      struct roles *roles) {
     uint32_t key;
     struct roles first;
-    if (!ledger_find_key(&claims->ledger, name, &key))
+    if (!ledger_find_key(claims->ledger, name, &key))
         return false;
-    *partition = claims->ledger.keys[key].partition;
+    *partition = claims->ledger->keys[key].partition;
     return evidence_roles(claims, node, *partition, &first) &&
            claims_roles(claims, node, key, roles) && roles->standing.tree == first.standing.tree &&
            roles->standing.known.value == first.standing.known.value &&

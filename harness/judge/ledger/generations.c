@@ -389,7 +389,7 @@ void generations_read_backup(struct history *history, uint32_t key, const struct
     struct reading reading = {.history = history, .generations = &updates->generations, .now = now};
     for (uint32_t i = 0; i < object->sibling_count; i++) {
         const struct sibling *sibling = &object->siblings[i];
-        const struct version *version = ledger_version(updates->ledger, key, sibling->dot);
+        const struct version *version = ledger_version(history->ledger, key, sibling->dot);
         if ((sibling->flags & SIBLING_TOMBSTONE) != 0 || version == NULL ||
             version->generation == NULL)
             continue;
@@ -429,7 +429,7 @@ const struct holding *generation_held_by(const struct generation *generation,
 
 uint32_t generations_shed_write(const struct history *history, uint32_t key, struct dot dot) {
     const struct version *version =
-        history->updates == NULL ? NULL : ledger_version(history->updates->ledger, key, dot);
+        history->updates == NULL ? NULL : ledger_version(history->ledger, key, dot);
     return version == NULL || version->deletes ? 0 : version->write;
 }
 

@@ -71,7 +71,7 @@ struct generation {
     uint64_t shed_by; /* the slowest clock when a node last dropped its value; 0: none has */
     bool has_had_deadline;
     bool has_expired;    /* some node's clock has reached one of its deadlines */
-    bool is_below_floor; /* see history_note_below_floor() */
+    bool is_below_floor; /* as in its write_record */
     struct step_list tips;
     LIST_OF(struct fold *) folds;
     LIST_OF(struct holding) holdings;

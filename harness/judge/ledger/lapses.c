@@ -66,7 +66,7 @@ static bool look_at(struct history *history, struct version *version, uint64_t n
     bool is_shown;
     if (!generation->has_expired || history->writes[generation->write].is_repeated ||
         version->is_excused || !node_set_is_empty(version_nodes(version, COPY_DISCARDED)) ||
-        least_deadline(updates->ledger, version, &is_shown) <= updates->clocks.highest_of_all ||
+        least_deadline(history->ledger, version, &is_shown) <= updates->clocks.highest_of_all ||
         !is_shown)
         return false;
     if (now - version->redated_at <= longest_timeout(history->scenario))
@@ -79,7 +79,7 @@ static bool look_at(struct history *history, struct version *version, uint64_t n
 
 /* True when it needs another look. Only versions that an update may have extended are followed. */
 static bool look_at_key(struct history *history, uint32_t key, uint64_t now) {
-    const struct ledger *ledger = history->updates->ledger;
+    const struct ledger *ledger = history->ledger;
     bool waits = false;
     for (uint32_t i = 0; i < ledger->keys[key].open.count; i++) {
         struct version *version = ledger->keys[key].open.items[i];

@@ -10,7 +10,8 @@
 
 /* --- keys ------------------------------------------------------------------------------------- */
 
-void ledger_init(struct ledger *ledger, struct history *history) {
+struct ledger *ledger_create(struct history *history) {
+    struct ledger *ledger = memory_allocate_zeroed(1, sizeof *ledger);
     const struct scenario_cluster *cluster = &history->scenario->cluster;
     uint32_t partitions = cluster->node.partition_count;
     *ledger = (struct ledger){
@@ -24,6 +25,7 @@ void ledger_init(struct ledger *ledger, struct history *history) {
         .last_changed = memory_allocate_zeroed(partitions, sizeof *ledger->last_changed)};
     for (uint32_t i = 0; i < ledger->node_count; i++)
         ledger->nodes[i].sums = memory_allocate_zeroed(partitions, sizeof(uint64_t));
+    return ledger;
 }
 
 /* The names are a cache, so a reader of the ledger may fill it. */
@@ -52,7 +54,7 @@ static void copy_deinit(struct copy *copy) {
     LIST_DEINIT(&copy->siblings);
 }
 
-void ledger_deinit(struct ledger *ledger) {
+void ledger_destroy(struct ledger *ledger) {
     for (uint32_t i = 0; i < ledger->history->key_count; i++) {
         struct ledger_key *key = &ledger->keys[i];
         if (key->name.size == 0)
@@ -81,6 +83,7 @@ void ledger_deinit(struct ledger *ledger) {
     sparse_array_destroy(ledger->keys);
     memory_release(ledger->first_keys);
     memory_release(ledger->last_changed);
+    memory_release(ledger);
 }
 
 bool ledger_find_key(const struct ledger *ledger, struct bytes name, uint32_t *key) {
@@ -187,6 +190,8 @@ static struct version *add_version(struct ledger *ledger, const struct stored *s
     if (key->newest == NULL)
         list_key(ledger, stored->key);
     key->newest = version;
+    if (deletes)
+        key->buried_at = now.nanoseconds;
     /* NOLINTNEXTLINE(bugprone-sizeof-expression): the items are pointers. */
     *LIST_ADD(&key->open) = version;
     id_map_put(&ledger->versions, hash_of(stored->key, sibling->dot), version);
@@ -322,7 +327,7 @@ static struct version *read_siblings(struct ledger *ledger, const struct stored 
                                                             .value_size = sibling->value.size};
         if (stored->target == AS_DATA && !version->deletes && version->write != 0 &&
             !version_has(version, stored->node, DATA_STORED))
-            truth_note_arrival(ledger->history, version->write, stored->node, now.nanoseconds);
+            ledger_note_arrival(ledger, version->write, stored->node, now.nanoseconds);
         note_reached(ledger, stored, version);
     }
     return minted;

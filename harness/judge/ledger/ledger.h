@@ -6,8 +6,8 @@
  *
  * The history knows what clients did, and the ledger what became of their writes. The ledger is
  * told each entry that a node gives to its store, and what a node finds on its disk when it starts.
- * It judges nothing: claims.h does. The copies that faults destroy go into the ground truth
- * (ledger_losses.c).
+ * It also keeps each copy that a fault has destroyed (ledger_losses.c), from which the ground truth
+ * derives its excuses (truth_copies.c). It judges nothing: claims.h does.
  *
  *     struct stored stored = {.key = key, .node = 0, .target = AS_DATA};
  *     ledger_store(ledger, &stored, &object, now);
@@ -114,11 +114,38 @@ struct change {
     uint64_t destroyed_at; /* 0: some copy knows the change */
 };
 
-/* A node lacks a change because of a fault. */
-struct unrepaired {
-    uint32_t change, node;
-    uint32_t loss; /* its number in the ground truth; 0: the change has no command */
+/* The value of a write has reached a node for the first time. */
+struct arrival {
+    uint32_t node;
+    uint64_t at;
+    const struct arrival *earlier; /* of the same write */
 };
+
+enum loss_kind {
+    LOSS_UNCOUNTED,   /* no acknowledgement can have counted on the copy */
+    LOSS_UNSYNCED,    /* the power failed first */
+    LOSS_REPLACED,    /* the disk was emptied, restored, rolled back or given up */
+    LOSS_QUARANTINED, /* the copy lies in a range that the store reports as damaged */
+    LOSS_SILENT,      /* the disk has damaged the copy in a way that no store can detect */
+    LOSS_UNEXPLAINED, /* no fault can have taken the copy */
+};
+
+/* A fault has taken a change from a node. */
+struct lost_copy {
+    uint32_t change, write; /* as in the key's list of changes */
+    uint32_t node, target;
+    enum loss_kind kind;
+    uint64_t at;
+    struct span lacked;   /* by the node, or by the target of its hint; UINT64_MAX: still */
+    uint32_t machines;    /* that served at the time of the loss */
+    uint32_t replicas;    /* The key had so many then, without those that were given up. */
+    bool is_irreparable;  /* No replica had the change, so no comparison can make up for it. */
+    struct lost_copy *earlier; /* of the same write */
+};
+
+static inline bool loss_is_of_hint(const struct lost_copy *loss) {
+    return loss->target != AS_DATA;
+}
 
 /* A node has removed what it held of a key up to this time, because all replicas know of it. */
 struct collected {
@@ -157,12 +184,16 @@ struct ledger_key {
     LIST_OF(struct version *) open; /* not superseded */
     LIST_OF(struct copy) copies;
     LIST_OF(struct change) changes;
-    LIST_OF(struct unrepaired) unrepaired;
+    LIST_OF(struct lost_copy *) unrepaired;
     uint64_t lacking; /* a filter of the nodes in that list: see bit_of() */
+    struct span lacked; /* from the first loss of a command's change to the last repair */
+    uint64_t buried_at; /* when its last tombstone was minted */
+    uint64_t astray_at; /* when a node last took a write for former replicas */
     LIST_OF(struct collected) collected;
     LIST_OF(uint32_t) under_way; /* commands, of the first `writes_listed` of the history */
     uint32_t writes_listed;
     bool has_destroyed; /* some change of the key has been destroyed */
+    bool has_lost;      /* `lacked` has begun */
 };
 
 struct unsynced {
@@ -208,8 +239,9 @@ struct stored {
     uint64_t size, digest;
 };
 
-void ledger_init(struct ledger *ledger, struct history *history);
-void ledger_deinit(struct ledger *ledger);
+/* It stays empty where nobody sees into the stores (truth_follows_stores()). */
+struct ledger *ledger_create(struct history *history);
+void ledger_destroy(struct ledger *ledger);
 /* A key's name, text and partition are set by its first copy, or by this function. */
 const struct ledger_key *ledger_named_key(const struct ledger *ledger, uint32_t number);
 /* False when no client uses this name. */
@@ -251,6 +283,9 @@ bool ledger_is_current(const struct ledger *ledger, const struct version *versio
 
 /* --- ledger_losses.c */
 
+void ledger_note_arrival(struct ledger *ledger, uint32_t id, uint32_t node, uint64_t now);
+/* Enters a loss whose fields up to `at` are set. */
+struct lost_copy *ledger_add_loss(struct ledger *ledger, uint32_t key, struct lost_copy loss);
 /* A new version, or with `effect` an update to it. */
 void ledger_note_change(struct ledger *ledger, struct version *version,
                         const struct effect_record *effect);

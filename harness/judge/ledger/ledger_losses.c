@@ -1,5 +1,5 @@
 /* What faults take from the ledger's copies. A node *knows* a change while it has it, or what
- * superseded it. What it knew before a fault and not after is lost there, and truth.h is told.
+ * superseded it. What it knew before a fault and not after is lost there.
  *
  *     ledger_remember(ledger, node);
  *     ... its disk is read, or a part of it is doubted ...
@@ -41,9 +41,11 @@ static void add_change(struct ledger *ledger, struct change change) {
     *LIST_ADD(&ledger->keys[change.version->key].changes) = change;
     if (change.write == 0)
         return;
-    truth_note_stored(ledger->history, change.write);
     struct write_record *write = &ledger->history->writes[change.write];
     write->lost_at = 0;
+    /* A forwarded write is minted again when its first replica has died. */
+    if (!write->deletes && !write->is_update)
+        write->gone.until = write->gone.from;
     write->dated = larger_of(write->dated, change.version->at.value);
     /* Consensus stores a value again in rounds that may fail. */
     if (action_is(write->action, ACTION_VALUE) &&
@@ -67,8 +69,6 @@ void ledger_note_change(struct ledger *ledger, struct version *version,
     struct change change = {.version = version, .steps = effect == NULL ? NULL : effect->steps};
     uint32_t count = key->changes.count;
     bool is_named = effect == NULL && !version->deletes;
-    if (effect == NULL)
-        truth_note_minted(ledger->history, version->key, version->deletes, version->minted_at);
     if (!is_named)
         list_writes_under_way(ledger->history, key, version->key);
     for (uint32_t i = 0; !is_named && i < key->under_way.count; i++) {
@@ -80,6 +80,13 @@ void ledger_note_change(struct ledger *ledger, struct version *version,
         return;
     change.write = is_named ? version->write : last_delete_in_doubt(ledger->history, version->key);
     add_change(ledger, change);
+}
+
+void ledger_note_arrival(struct ledger *ledger, uint32_t id, uint32_t node, uint64_t now) {
+    struct write_record *write = &ledger->history->writes[id];
+    struct arrival *arrival = arena_allocate(&ledger->memory, sizeof *arrival);
+    *arrival = (struct arrival){node, now, write->last_arrival};
+    write->last_arrival = arrival;
 }
 
 /* A context covers the tombstones beside its client's write, but not what they have deleted. So a
@@ -184,6 +191,11 @@ static bool is_hinted(const struct ledger *ledger, const struct change *change) 
     return false;
 }
 
+static void note_gone(struct write_record *write, uint64_t now) {
+    write->gone = (struct span){write->was_gone ? write->gone.from : now, UINT64_MAX};
+    write->was_gone = true;
+}
+
 void ledger_review(struct ledger *ledger, uint32_t number, uint64_t now) {
     const struct ledger_key *key = &ledger->keys[number];
     if (key->unrepaired.count == 0)
@@ -191,17 +203,16 @@ void ledger_review(struct ledger *ledger, uint32_t number, uint64_t now) {
     struct replicas replicas = truth_replicas(ledger->history, number);
     bool has_destroyed = false;
     for (uint32_t i = 0; i < key->unrepaired.count; i++) {
-        const struct unrepaired *lack = &key->unrepaired.items[i];
-        struct change *change = &key->changes.items[lack->change];
+        struct lost_copy *loss = key->unrepaired.items[i];
+        struct change *change = &key->changes.items[loss->change];
         bool by_current = any_knows(ledger, change, replicas.was);
         bool by_next = any_knows(ledger, change, replicas.will);
-        if (lack->loss != 0 && (!by_current || (replicas.phase == MOVING_JOINT && !by_next)))
-            truth_note_irreparable(ledger->history, lack->loss);
+        loss->is_irreparable |= !by_current || (replicas.phase == MOVING_JOINT && !by_next);
         if (by_current || by_next || is_hinted(ledger, change))
             continue;
         change->version->is_excused |= change->steps == NULL;
         if (change->write != 0)
-            truth_note_gone(ledger->history, change->write, now);
+            note_gone(&ledger->history->writes[change->write], now);
         has_destroyed |= destroyed_note(ledger, change, now);
     }
     if (has_destroyed)
@@ -230,6 +241,11 @@ static bool is_back(const struct ledger *ledger, const struct change *change) {
     return true;
 }
 
+/* The node whose copy can make up for the loss. */
+static uint32_t lacking_node(const struct lost_copy *loss) {
+    return loss_is_of_hint(loss) ? loss->target : loss->node;
+}
+
 /* Several nodes may share one. */
 static uint64_t bit_of(uint32_t node) {
     return (uint64_t)1 << node % 64;
@@ -239,7 +255,7 @@ static void look_for_destroyed(struct ledger *ledger, uint32_t number, uint32_t 
     const struct ledger_key *key = &ledger->keys[number];
     const struct copy *copy = ledger_copy(ledger, number, node, AS_DATA);
     for (uint32_t i = 0; i < key->unrepaired.count; i++) {
-        struct change *change = &key->changes.items[key->unrepaired.items[i].change];
+        struct change *change = &key->changes.items[key->unrepaired.items[i]->change];
         if (change->destroyed_at != 0 && knows(ledger, copy, change))
             destroyed_note_known(ledger, change, copy);
     }
@@ -252,20 +268,25 @@ void ledger_note_repairs(struct ledger *ledger, uint32_t number, uint32_t node, 
     if ((key->lacking & bit_of(node)) == 0)
         return;
     uint32_t kept = 0;
+    bool lacks_command = false;
     key->lacking = 0;
     for (uint32_t i = 0; i < key->unrepaired.count; i++) {
-        struct unrepaired lack = key->unrepaired.items[i];
-        const struct change *change = &key->changes.items[lack.change];
-        if (lack.node != node || !node_knows(ledger, change, node, AS_DATA)) {
-            key->unrepaired.items[kept++] = lack;
-            key->lacking |= bit_of(lack.node);
-        } else if (lack.loss != 0) {
-            truth_note_repaired(ledger->history, lack.loss, now);
-            if (is_back(ledger, change))
-                truth_note_back(ledger->history, change->write, now);
+        struct lost_copy *loss = key->unrepaired.items[i];
+        const struct change *change = &key->changes.items[loss->change];
+        struct write_record *write = &ledger->history->writes[loss->write];
+        if (lacking_node(loss) != node || !node_knows(ledger, change, node, AS_DATA)) {
+            key->unrepaired.items[kept++] = loss;
+            key->lacking |= bit_of(lacking_node(loss));
+            lacks_command |= loss->write != 0;
+            continue;
         }
+        loss->lacked.until = now;
+        if (write->gone.until == UINT64_MAX && is_back(ledger, change))
+            write->gone.until = now;
     }
     key->unrepaired.count = kept;
+    if (!lacks_command && key->lacked.until == UINT64_MAX)
+        key->lacked.until = now;
 }
 
 /* --- a fault ---------------------------------------------------------------------------------- */
@@ -330,6 +351,40 @@ static bool awaits_sync(const struct ledger *ledger, uint32_t key, uint32_t node
     return copy != NULL && copy->sequence > ledger->nodes[node].durable;
 }
 
+/* A crash may take a repair back before it is synced. Returns the loss that was repaired, if any. */
+static const struct lost_copy *loss_undone(const struct history *history,
+                                           const struct lost_copy *loss) {
+    const struct lost_copy *last = history->writes[loss->write].last_loss;
+    while (last != NULL && last->node != loss->node)
+        last = last->earlier;
+    if (last == NULL || (loss->kind != LOSS_UNSYNCED && loss->kind != LOSS_UNCOUNTED) ||
+        loss_is_of_hint(loss) || loss_is_of_hint(last) || last->kind == LOSS_UNCOUNTED ||
+        last->lacked.until == UINT64_MAX ||
+        !truth_may_be_unsynced(history, loss->node, last->lacked.until, loss->at))
+        return NULL;
+    return last;
+}
+
+struct lost_copy *ledger_add_loss(struct ledger *ledger, uint32_t number, struct lost_copy loss) {
+    struct history *history = ledger->history;
+    struct ledger_key *key = &ledger->keys[number];
+    const struct lost_copy *undone = loss_undone(history, &loss);
+    loss.machines = history->serving_machines;
+    loss.replicas = node_set_count(
+        node_set_minus(truth_replicas(history, number).was, truth_given_up(history)));
+    struct lost_copy *added = arena_allocate(&ledger->memory, sizeof *added);
+    *added = undone != NULL ? *undone : loss;
+    added->change = loss.change;
+    added->lacked = (struct span){loss.at, UINT64_MAX};
+    if (loss.write == 0)
+        return added;
+    added->earlier = history->writes[loss.write].last_loss;
+    history->writes[loss.write].last_loss = added;
+    key->lacked = (struct span){key->has_lost ? key->lacked.from : loss.at, UINT64_MAX};
+    key->has_lost = true;
+    return added;
+}
+
 /* A hint stands for its replica, so its loss matters until that one has synced the change. */
 static void note_loss(struct ledger *ledger, uint32_t node, const struct remembered *was,
                       enum loss_kind kind, uint64_t now) {
@@ -341,12 +396,16 @@ static void note_loss(struct ledger *ledger, uint32_t node, const struct remembe
     if (is_hint && node_knows(ledger, change, was->target, AS_DATA) &&
         !awaits_sync(ledger, was->key, was->target))
         return;
-    struct unrepaired lack = {.change = was->change, .node = is_hint ? was->target : node};
-    if (change->write != 0)
-        lack.loss = truth_note_lost(ledger->history,
-                                    (struct lost_copy){change->write, node, kind, is_hint, now});
-    *LIST_ADD(&key->unrepaired) = lack;
-    key->lacking |= bit_of(lack.node);
+    struct lost_copy *loss = ledger_add_loss(ledger, was->key,
+                                             (struct lost_copy){.change = was->change,
+                                                                .write = change->write,
+                                                                .node = node,
+                                                                .target = was->target,
+                                                                .kind = kind,
+                                                                .at = now});
+    /* NOLINTNEXTLINE(bugprone-sizeof-expression): the items are pointers. */
+    *LIST_ADD(&key->unrepaired) = loss;
+    key->lacking |= bit_of(lacking_node(loss));
 }
 
 const struct remembered *ledger_find_losses(struct ledger *ledger, uint32_t node,

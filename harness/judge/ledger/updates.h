@@ -53,7 +53,6 @@ struct owner_readings {
 };
 
 struct updates {
-    const struct ledger *ledger; /* borrowed */
     struct wall_clocks clocks;
     struct generations generations;
     struct key_model *models;

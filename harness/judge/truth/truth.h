@@ -2,7 +2,7 @@
  * oracle is a question to it about one key or node and one span of time. It holds nothing that a
  * node believes.
  *
- *     truth_copies.c   which nodes had a write, and whose copies a fault destroyed
+ *     truth_copies.c   what the losses in the ledger (ledger.h) mean for a write
  *     truth_disks.c    what faults did to each disk, and when its node was faulty
  *     truth_clocks.c   what each wall clock showed
  *     truth_maps.c     whom the cluster map names for a key
@@ -38,7 +38,6 @@ static inline uint64_t larger_of(uint64_t left, uint64_t right) {
 
 struct truth {
     struct uptime *uptime; /* who was up, and who reached whom */
-    struct truth_copies *copies;
     struct truth_disks *disks;
     struct truth_clocks *clocks;
     struct truth_maps *maps;

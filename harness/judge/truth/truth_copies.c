@@ -1,170 +1,16 @@
-/* Which nodes had a write, whose copies a fault destroyed, and when they had it again. A copy is
- * the write itself or what superseded it.
+/* What the ledger's losses mean for a write: whether it may be gone, or be missed. A copy is the
+ * write itself or what superseded it. On real nodes the ledger is empty, and truth_guesses.c
+ * answers instead.
  *
  *     n1  -- write -- power lost ......... repaired -->   lacks it, and answers all the same
  *     n2  -- write -- emptied .................. repaired -->   must not answer meanwhile
  *     n3  -- write --------------------------------->     a copy is left: nothing may be lost
  */
-#include "harness/judge/truth/truth_notes.h"
-
-#include "engine/base/list.h"
 #include "engine/base/min_max.h"
-#include "harness/base/sparse_array.h"
+#include "harness/judge/ledger/ledger.h"
 #include "harness/judge/record/key_promises.h"
 #include "harness/judge/truth/truth_consensus.h"
 #include "harness/judge/truth/truth_reports.h"
-
-/* One node has got the write, or lacked it for a time. */
-struct copy_event {
-    struct lost_copy lost; /* of an arrival, only the node and the time */
-    bool is_arrival, is_irreparable;
-    uint64_t lacked_from, repaired_at;
-    uint32_t machines; /* that served at the time of the loss */
-    uint32_t replicas; /* The key had so many then, without those that were given up. */
-    uint32_t earlier;  /* of the same write; 0: none */
-};
-
-struct write_fate {
-    uint32_t last_event;
-    bool is_stored, has_lost_copy, is_astray;
-    bool was_gone;
-    struct span gone;
-};
-
-struct key_fate {
-    uint32_t unrepaired;
-    bool has_lost;
-    uint64_t astray_at; /* when a node last took a write for former replicas */
-    struct span lacked; /* from its first loss to its last repair */
-    bool is_followed;   /* the ledger has told of it */
-    uint64_t buried_at; /* when its last tombstone was minted */
-};
-
-struct truth_copies {
-    LIST_OF(struct copy_event) events; /* [0] is none */
-    LIST_OF(struct write_fate) writes;
-    struct key_fate *keys;
-};
-
-struct truth_copies *truth_copies_create(uint32_t key_count) {
-    struct truth_copies *copies = memory_allocate_zeroed(1, sizeof *copies);
-    copies->keys = sparse_array_create(key_count + 1, sizeof *copies->keys);
-    *LIST_ADD(&copies->events) = (struct copy_event){0};
-    return copies;
-}
-
-void truth_copies_destroy(struct truth_copies *copies) {
-    LIST_DEINIT(&copies->events);
-    LIST_DEINIT(&copies->writes);
-    sparse_array_destroy(copies->keys);
-    memory_release(copies);
-}
-
-/* --- notes ------------------------------------------------------------------------------------ */
-
-static struct write_fate *fate_of(const struct history *history, uint32_t id) {
-    struct truth_copies *copies = history->truth.copies;
-    while (copies->writes.count < history->write_count)
-        *LIST_ADD(&copies->writes) = (struct write_fate){0};
-    CHECK(id < copies->writes.count);
-    return &copies->writes.items[id];
-}
-
-static uint32_t add_event(struct history *history, struct copy_event event) {
-    struct truth_copies *copies = history->truth.copies;
-    struct write_fate *fate = fate_of(history, event.lost.write);
-    event.earlier = fate->last_event;
-    *LIST_ADD(&copies->events) = event;
-    return fate->last_event = copies->events.count - 1;
-}
-
-/* A forwarded write is minted again when its first replica has died. */
-void truth_note_stored(struct history *history, uint32_t id) {
-    struct write_fate *fate = fate_of(history, id);
-    fate->is_stored = true;
-    if (fate->was_gone && !history->writes[id].deletes && !history->writes[id].is_update)
-        fate->gone.until = fate->gone.from;
-}
-
-void truth_note_minted(struct history *history, uint32_t key, bool is_tombstone, uint64_t now) {
-    struct key_fate *fate = &history->truth.copies->keys[key];
-    fate->is_followed = true;
-    if (is_tombstone)
-        fate->buried_at = now;
-}
-
-void truth_note_arrival(struct history *history, uint32_t id, uint32_t node, uint64_t now) {
-    (void)add_event(history, (struct copy_event){.lost = {.write = id, .node = node, .at = now},
-                                                 .is_arrival = true});
-}
-
-/* A crash may take a repair back before it is synced. Returns the loss that was repaired, or 0. */
-static uint32_t loss_undone(const struct history *history, const struct lost_copy *lost) {
-    const struct copy_event *events = history->truth.copies->events.items;
-    uint32_t i = fate_of(history, lost->write)->last_event;
-    while (i != 0 && (events[i].is_arrival || events[i].lost.node != lost->node))
-        i = events[i].earlier;
-    if (i == 0 || (lost->kind != LOSS_UNSYNCED && lost->kind != LOSS_UNCOUNTED) || lost->is_hint ||
-        events[i].lost.is_hint || events[i].lost.kind == LOSS_UNCOUNTED ||
-        events[i].repaired_at == UINT64_MAX ||
-        !truth_may_be_unsynced(history, lost->node, events[i].repaired_at, lost->at))
-        return 0;
-    return i;
-}
-
-uint32_t truth_note_lost(struct history *history, struct lost_copy lost) {
-    struct key_fate *key = &history->truth.copies->keys[history->writes[lost.write].key];
-    if (!key->has_lost)
-        key->lacked.from = lost.at;
-    key->has_lost = true;
-    key->unrepaired++;
-    key->lacked.until = UINT64_MAX;
-    fate_of(history, lost.write)->has_lost_copy = true;
-    uint32_t earlier = loss_undone(history, &lost);
-    struct node_set replicas = node_set_minus(
-        truth_replicas(history, history->writes[lost.write].key).was, truth_given_up(history));
-    struct copy_event event = {
-        .lost = lost, .machines = history->serving_machines, .replicas = node_set_count(replicas)};
-    if (earlier != 0)
-        event = history->truth.copies->events.items[earlier];
-    event.lacked_from = lost.at;
-    event.repaired_at = UINT64_MAX;
-    return add_event(history, event);
-}
-
-void truth_note_irreparable(struct history *history, uint32_t loss) {
-    history->truth.copies->events.items[loss].is_irreparable = true;
-}
-
-void truth_note_repaired(struct history *history, uint32_t loss, uint64_t now) {
-    struct copy_event *event = &history->truth.copies->events.items[loss];
-    struct key_fate *key = &history->truth.copies->keys[history->writes[event->lost.write].key];
-    CHECK(event->repaired_at == UINT64_MAX && key->unrepaired > 0);
-    event->repaired_at = now;
-    if (--key->unrepaired == 0)
-        key->lacked.until = now;
-}
-
-void truth_note_gone(struct history *history, uint32_t id, uint64_t now) {
-    struct write_fate *fate = fate_of(history, id);
-    fate->gone = (struct span){fate->was_gone ? fate->gone.from : now, UINT64_MAX};
-    fate->was_gone = true;
-}
-
-void truth_note_back(struct history *history, uint32_t id, uint64_t now) {
-    struct write_fate *fate = fate_of(history, id);
-    if (fate->was_gone && fate->gone.until == UINT64_MAX)
-        fate->gone.until = now;
-}
-
-void truth_note_astray(struct history *history, uint32_t id, uint64_t now) {
-    fate_of(history, id)->is_astray = true;
-    history->truth.copies->keys[history->writes[id].key].astray_at = now;
-}
-
-void history_note_below_floor(struct history *history, uint32_t id) {
-    history->writes[id].is_below_floor = true;
-}
 
 /* --- the losses of one write ------------------------------------------------------------------ */
 
@@ -181,22 +27,16 @@ enum sight { LOSSES_EVER, LOSSES_UNREPAIRED, LOSSES_UNNOTICED };
 static bool is_allowed(const struct history *history, const struct lost_copy *lost) {
     const struct write_record *write = &history->writes[lost->write];
     if (lost->kind == LOSS_UNCOUNTED || lost->kind == LOSS_UNEXPLAINED ||
-        (lost->is_hint && write->owners != 0))
+        (loss_is_of_hint(lost) && write->owners != 0))
         return false;
     return lost->kind != LOSS_UNSYNCED ||
            truth_may_be_unsynced(history, lost->node, write->completed, lost->at);
 }
 
-static bool is_lacking(const struct copy_event *event, struct span span) {
-    return !event->is_arrival &&
-           spans_overlap((struct span){event->lacked_from, event->repaired_at}, span);
-}
-
 /* A store reports damage itself, and only a later fault can make it forget that. */
-static bool is_unnoticed(const struct history *history, const struct copy_event *event,
+static bool is_unnoticed(const struct history *history, const struct lost_copy *lost,
                          struct span span) {
-    const struct lost_copy *lost = &event->lost;
-    return event->is_irreparable || lost->is_hint || lost->kind == LOSS_UNSYNCED ||
+    return lost->is_irreparable || loss_is_of_hint(lost) || lost->kind == LOSS_UNSYNCED ||
            lost->kind == LOSS_SILENT ||
            truth_was_unaware(history, lost->node, lost->at + (lost->kind == LOSS_QUARANTINED),
                              span);
@@ -206,20 +46,15 @@ static bool is_unnoticed(const struct history *history, const struct copy_event 
 static struct losers find_losers(const struct history *history, uint32_t id, enum sight sight,
                                  struct span span) {
     const struct write_record *write = &history->writes[id];
-    const struct copy_event *events = history->truth.copies->events.items;
     struct losers losers = {.copies = write->copies};
-    for (uint32_t i = fate_of(history, id)->last_event; i != 0; i = events[i].earlier) {
-        const struct copy_event *event = &events[i];
-        if (event->is_arrival)
+    for (const struct lost_copy *lost = write->last_loss; lost != NULL; lost = lost->earlier) {
+        losers.has_unexplained |= lost->kind == LOSS_UNEXPLAINED;
+        losers.copies = min_u32(losers.copies, lost->machines);
+        if (!is_allowed(history, lost) ||
+            (sight != LOSSES_EVER && !spans_overlap(lost->lacked, span)) ||
+            (sight == LOSSES_UNNOTICED && !is_unnoticed(history, lost, span)))
             continue;
-        losers.has_unexplained |= event->lost.kind == LOSS_UNEXPLAINED;
-        losers.copies = min_u32(losers.copies, event->machines);
-        if (!is_allowed(history, &event->lost) ||
-            (sight != LOSSES_EVER && !is_lacking(event, span)) ||
-            (sight == LOSSES_UNNOTICED && !is_unnoticed(history, event, span)))
-            continue;
-        node_set_add(event->lost.kind == LOSS_UNSYNCED ? &losers.unsynced : &losers.synced,
-                     event->lost.node);
+        node_set_add(lost->kind == LOSS_UNSYNCED ? &losers.unsynced : &losers.synced, lost->node);
     }
     if (history->owners != NULL)
         losers.copies =
@@ -240,10 +75,10 @@ static uint32_t copies_left(const struct losers *losers) {
 }
 
 static bool was_destroyed(const struct history *history, uint32_t id, struct span span) {
-    const struct write_fate *fate = fate_of(history, id);
-    if (history->writes[id].is_below_floor || fate->is_astray)
+    const struct write_record *write = &history->writes[id];
+    if (write->is_below_floor || write->is_astray)
         return true;
-    if (!fate->was_gone || !spans_overlap(fate->gone, span))
+    if (!write->was_gone || !spans_overlap(write->gone, span))
         return false;
     struct losers losers = find_losers(history, id, LOSSES_EVER, span);
     return !losers.has_unexplained && copies_left(&losers) == 0;
@@ -252,17 +87,21 @@ static bool was_destroyed(const struct history *history, uint32_t id, struct spa
 /* The replicas that had the value before the span, and all through it. While keys move, it is not
  * certain which replicas a request asks. */
 static uint32_t count_sure_holders(const struct history *history, uint32_t id, struct span span) {
-    const struct copy_event *events = history->truth.copies->events.items;
-    struct replicas replicas = truth_replicas(history, history->writes[id].key);
-    struct node_set had = {0}, lacked = {0};
-    if (history->writes[id].is_repeated || history->writes[id].owners == 0 ||
-        replicas.phase != MOVING_NOT || truth_map_changed_at(history) >= span.from)
+    const struct write_record *write = &history->writes[id];
+    struct replicas replicas = truth_replicas(history, write->key);
+    struct node_set had = {0};
+    if (write->is_repeated || write->owners == 0 || replicas.phase != MOVING_NOT ||
+        truth_map_changed_at(history) >= span.from)
         return 0;
-    for (uint32_t i = fate_of(history, id)->last_event; i != 0; i = events[i].earlier) {
-        if (events[i].is_arrival ? events[i].lost.at < span.from : is_lacking(&events[i], span))
-            node_set_add(events[i].is_arrival ? &had : &lacked, events[i].lost.node);
+    for (const struct arrival *came = write->last_arrival; came != NULL; came = came->earlier) {
+        if (came->at < span.from)
+            node_set_add(&had, came->node);
     }
-    return node_set_count(node_set_common(node_set_minus(had, lacked), replicas.was));
+    for (const struct lost_copy *lost = write->last_loss; lost != NULL; lost = lost->earlier) {
+        if (spans_overlap(lost->lacked, span))
+            node_set_remove(&had, lost->node);
+    }
+    return node_set_count(node_set_common(had, replicas.was));
 }
 
 struct question {
@@ -274,7 +113,7 @@ struct question {
 static bool answer_for(const struct history *history, uint32_t id, struct question question) {
     if (was_destroyed(history, id, question.span))
         return true;
-    if (question.sight == LOSSES_EVER || !fate_of(history, id)->has_lost_copy)
+    if (question.sight == LOSSES_EVER || history->writes[id].last_loss == NULL)
         return false;
     struct losers losers = find_losers(history, id, question.sight, question.span);
     return !node_set_is_empty(node_set_union(losers.synced, losers.unsynced)) &&
@@ -299,8 +138,8 @@ static bool answer(const struct history *history, uint32_t id, struct question q
         return guess(history, id, question);
     if (answer_for(history, id, question))
         return true;
-    if (fate_of(history, id)->is_stored || write->outcome != WRITE_ACKNOWLEDGED ||
-        !history->truth.copies->keys[write->key].has_lost)
+    if (write->dated != 0 || write->outcome != WRITE_ACKNOWLEDGED ||
+        !history->ledger->keys[write->key].has_lost)
         return false;
     for (uint32_t other = history->keys[write->key].last_write; other != 0;
          other = history->writes[other].previous) {
@@ -316,9 +155,9 @@ static bool answer(const struct history *history, uint32_t id, struct question q
 /* A delete leaves no tombstone if another command follows in the same round of consensus. */
 bool truth_may_have_deleted(const struct history *history, uint32_t id) {
     const struct write_record *write = &history->writes[id];
-    const struct key_fate *key = &history->truth.copies->keys[write->key];
+    const struct ledger_key *key = &history->ledger->keys[write->key];
     return write->deletes && write->outcome != WRITE_NOT_WRITTEN &&
-           (write->outcome == WRITE_ACKNOWLEDGED || !key->is_followed ||
+           (write->outcome == WRITE_ACKNOWLEDGED || key->newest == NULL ||
             history->truth.has_met_liar || key->buried_at >= write->begun ||
             history->keys[write->key].has_ballots ||
             (write->is_update && truth_has_ballots(&history->truth)));
@@ -326,7 +165,7 @@ bool truth_may_have_deleted(const struct history *history, uint32_t id) {
 
 bool truth_was_stored(const struct history *history, uint32_t id) {
     const struct write_record *write = &history->writes[id];
-    return fate_of(history, id)->is_stored && !write->deletes && !write->is_update;
+    return write->dated != 0 && !write->deletes && !write->is_update;
 }
 
 /* A round of consensus stores what it has read. So a write is gone once a majority has missed it
@@ -353,20 +192,18 @@ bool history_is_excused(const struct history *history, uint32_t id) {
  * stays so if the other replicas leave after the loss. */
 uint64_t truth_loss_to_report(const struct history *history, uint32_t id) {
     const struct write_record *write = &history->writes[id];
-    const struct write_fate *fate = fate_of(history, id);
-    const struct copy_event *events = history->truth.copies->events.items;
     struct node_set replicas = history_owners_of(history, write->key), aware = {0};
-    uint64_t first = fate->gone.from;
+    uint64_t first = write->gone.from;
     uint32_t replicas_then = UINT32_MAX;
-    if (!fate->was_gone || write->outcome != WRITE_ACKNOWLEDGED || history->given.count > 1)
+    if (!write->was_gone || write->outcome != WRITE_ACKNOWLEDGED || history->given.count > 1)
         return 0;
-    for (uint32_t i = fate->last_event; i != 0; i = events[i].earlier) {
-        const struct lost_copy *lost = &events[i].lost;
-        if (is_lacking(&events[i], (struct span){fate->gone.from, fate->gone.from}) &&
-            !lost->is_hint && (lost->kind == LOSS_REPLACED || lost->kind == LOSS_QUARANTINED)) {
+    for (const struct lost_copy *lost = write->last_loss; lost != NULL; lost = lost->earlier) {
+        if (spans_overlap(lost->lacked, (struct span){write->gone.from, write->gone.from}) &&
+            !loss_is_of_hint(lost) &&
+            (lost->kind == LOSS_REPLACED || lost->kind == LOSS_QUARANTINED)) {
             node_set_add(&aware, lost->node);
             first = min_u64(first, lost->at);
-            replicas_then = min_u32(replicas_then, events[i].replicas);
+            replicas_then = min_u32(replicas_then, lost->replicas);
         }
     }
     uint32_t telling = max_u32(2, promises_least_keyspace(history, write->key).w);
@@ -386,8 +223,9 @@ bool history_was_lost_unsynced(const struct history *history, uint32_t id) {
 }
 
 enum excuse excuse_for_loss(const struct history *history, uint32_t id) {
-    if (history->writes[id].is_below_floor || fate_of(history, id)->is_astray ||
-        (!fate_of(history, id)->was_gone && may_be_outvoted(history, id)))
+    const struct write_record *write = &history->writes[id];
+    if (write->is_below_floor || write->is_astray ||
+        (!write->was_gone && may_be_outvoted(history, id)))
         return EXCUSE_FAULTY_NODE;
     return history_was_lost_unsynced(history, id) ? EXCUSE_POWER_LOSS : EXCUSE_COPIES_DESTROYED;
 }
@@ -398,17 +236,16 @@ bool history_may_be_lost(const struct history *history, uint32_t id) {
         return answer(history, id, (struct question){.span = WHOLE_RUN}) ||
                may_be_outvoted(history, id);
     return write->outcome != WRITE_NOT_WRITTEN &&
-           (history->truth.is_real ? history_is_excused(history, id)
-                                   : fate_of(history, id)->was_gone);
+           (history->truth.is_real ? history_is_excused(history, id) : write->was_gone);
 }
 
 const char *truth_refutes_excuse(const struct history *history, uint32_t id) {
-    const struct write_fate *fate = fate_of(history, id);
-    if (!fate->has_lost_copy || history_is_excused(history, id))
+    const struct write_record *write = &history->writes[id];
+    if (write->last_loss == NULL || history_is_excused(history, id))
         return NULL;
     if (find_losers(history, id, LOSSES_EVER, WHOLE_RUN).has_unexplained)
         return "a disk has lost it without any fault";
-    return fate->was_gone && fate->gone.until == UINT64_MAX
+    return write->was_gone && write->gone.until == UINT64_MAX
                ? "faults may take fewer copies than it was acknowledged with"
                : "a copy outlived the faults that destroyed others";
 }
@@ -439,11 +276,10 @@ static uint32_t next_of_key(const struct history *history, uint32_t key, uint32_
 
 /* A restart does not count: every node knows of that. */
 static uint32_t count_hidden_losses(const struct history *history, uint32_t id, struct span span) {
-    const struct copy_event *events = history->truth.copies->events.items;
     struct node_set losers = {0};
-    for (uint32_t i = fate_of(history, id)->last_event; i != 0; i = events[i].earlier) {
-        const struct lost_copy *lost = &events[i].lost;
-        if (is_lacking(&events[i], span) &&
+    for (const struct lost_copy *lost = history->writes[id].last_loss; lost != NULL;
+         lost = lost->earlier) {
+        if (spans_overlap(lost->lacked, span) &&
             (lost->kind == LOSS_SILENT ||
              (lost->kind == LOSS_REPLACED && truth_was_rolled_back(history, lost->node) &&
               truth_was_unaware(history, lost->node, lost->at, span))))
@@ -483,21 +319,20 @@ bool truth_have_last_copies(const struct history *history, uint32_t key, struct 
 bool truth_has_lost_copy(const struct history *history, uint32_t id) {
     if (history->truth.is_real)
         return truth_guess_losses(history, id, UINT64_MAX).lost > 0;
-    return fate_of(history, id)->has_lost_copy;
+    return history->writes[id].last_loss != NULL;
 }
 
 bool truth_has_left_replicas(const struct history *history, uint32_t id) {
-    const struct copy_event *events = history->truth.copies->events.items;
-    uint32_t i = fate_of(history, id)->last_event;
-    while (i != 0 && !events[i].is_irreparable)
-        i = events[i].earlier;
-    return i != 0;
+    const struct lost_copy *lost = history->writes[id].last_loss;
+    while (lost != NULL && !lost->is_irreparable)
+        lost = lost->earlier;
+    return lost != NULL;
 }
 
 bool truth_key_has_lost(const struct history *history, uint32_t key, struct span span) {
-    const struct key_fate *fate = &history->truth.copies->keys[key];
+    const struct ledger_key *entry = &history->ledger->keys[key];
     if (history->truth.is_real)
         return truth_last_loss(history) != 0;
-    return (fate->astray_at != 0 && fate->astray_at >= span.from) ||
-           (fate->has_lost && spans_overlap(fate->lacked, span));
+    return (entry->astray_at != 0 && entry->astray_at >= span.from) ||
+           (entry->has_lost && spans_overlap(entry->lacked, span));
 }

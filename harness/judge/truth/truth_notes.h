@@ -2,7 +2,8 @@
  *
  *     the injector    tells what it does to disks and processes
  *     run_truth.c     tells what clocks show, and what the network delivers
- *     the ledger      tells which copies come and go
+ *
+ * Copies come and go in the ledger (ledger.h).
  */
 #ifndef DUNLIN_HARNESS_TRUTH_NOTES_H
 #define DUNLIN_HARNESS_TRUTH_NOTES_H
@@ -12,46 +13,6 @@
 #include "harness/judge/history.h"
 
 /* --- truth_copies.c */
-
-enum loss_kind {
-    LOSS_UNCOUNTED,   /* no acknowledgement can have counted on the copy */
-    LOSS_UNSYNCED,    /* the power failed first */
-    LOSS_REPLACED,    /* the disk was emptied, restored, rolled back or given up */
-    LOSS_QUARANTINED, /* the copy lies in a range that the store reports as damaged */
-    LOSS_SILENT,      /* the disk has damaged the copy in a way that no store can detect */
-    LOSS_UNEXPLAINED, /* no fault can have taken the copy */
-};
-
-struct lost_copy {
-    uint32_t write, node;
-    enum loss_kind kind;
-    bool is_hint;
-    uint64_t at;
-};
-
-struct truth_copies *truth_copies_create(uint32_t key_count);
-void truth_copies_destroy(struct truth_copies *copies);
-/* A store has taken something that the write may have caused. */
-void truth_note_stored(struct history *history, uint32_t id);
-/* A store has taken a version of the key that none has had before. */
-void truth_note_minted(struct history *history, uint32_t key, bool is_tombstone, uint64_t now);
-/* The write's value has reached the node for the first time. */
-void truth_note_arrival(struct history *history, uint32_t id, uint32_t node, uint64_t now);
-/* Returns the number of the loss, for the next two functions. */
-uint32_t truth_note_lost(struct history *history, struct lost_copy lost);
-/* No replica has the write, so comparing with the others cannot make up for this loss. */
-void truth_note_irreparable(struct history *history, uint32_t loss);
-void truth_note_repaired(struct history *history, uint32_t loss, uint64_t now);
-/* No node has the write, or what superseded it. */
-void truth_note_gone(struct history *history, uint32_t id, uint64_t now);
-/* An old disk has brought the write back, and every replica holds it. */
-void truth_note_back(struct history *history, uint32_t id, uint64_t now);
-/* The write is in doubt: a node that has lost the cluster map took it for former replicas. */
-void truth_note_astray(struct history *history, uint32_t id, uint64_t now);
-/* A node with an old floor has minted the write below the true floor. Intact replicas may discard
- * it as deleted, with all that it has superseded (docs/internals/tombstones.md, "The write
- * floor"). */
-void history_note_below_floor(struct history *history, uint32_t id);
 
 /* Whether `absent` missing members may have the last copies of a write to the key, for a reason
  * that the others cannot know of during the backup: the write asked for fewer copies than the

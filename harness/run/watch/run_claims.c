@@ -43,8 +43,6 @@ void run_begin_claims(struct run *run) {
         .context = run, .standing = ask_standing, .map = ask_map, .now = ask_time};
     run->claims = watcher_allocate(run, 1, sizeof *run->claims);
     run->claims->claims = claims_create(run->history, &beliefs);
-    if (run->history->updates != NULL)
-        run->history->updates->ledger = claims_ledger(run->claims->claims);
 }
 
 void run_forget_claims(struct run *run) {

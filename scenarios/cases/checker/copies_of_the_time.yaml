@@ -4,7 +4,7 @@
 # lost_writes: write #1 to k0 was acknowledged at 0.061114 s and is gone, and nothing
 # superseded it
 # proof: harness/judge/truth/truth_copies.c
-# - losers.copies = min_u32(losers.copies, event->machines);
+# - losers.copies = min_u32(losers.copies, lost->machines);
 # proof: harness/clients/simulated_client_requests.c
 # - machines = client->history->serving_machines
 # + machines = UINT8_MAX

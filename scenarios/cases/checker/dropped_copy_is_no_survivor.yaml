@@ -4,7 +4,7 @@
 # - any_knows(ledger, change, replicas.will)
 # + any_knows(ledger, change, node_set_first(ledger->node_count))
 # proof: harness/judge/claims/claims_copies.c
-# - ledger_review(&claims->ledger, key, claims_now(claims));
+# - ledger_review(claims->ledger, key, claims_now(claims));
 # proof: harness/judge/ledger/ledger_losses.c
 # - ledger_review(ledger, number, now);
 name: dropped_copy_is_no_survivor

@@ -1,7 +1,7 @@
 # An old disk is told so, takes a newer write of the key, and loses both with the power.
-# proof: harness/judge/truth/truth_copies.c
-# - loss_undone(history, &lost)
-# + 0
+# proof: harness/judge/ledger/ledger_losses.c
+# - loss_undone(history, &loss)
+# + NULL
 name: power_loss_undoes_a_repair
 duration: 2148100us
 converge_within: 294s

@@ -1,7 +1,7 @@
 # A node repairs a partition in which it is no replica of some keys. A change of `n` gives it those
 # keys, and it compares again. The quarantine need not wait for the sync of that second comparison.
 # proof: harness/judge/claims/claims_sync.c
-# - if (partition < claims->ledger.partition_count &&
+# - if (partition < claims->ledger->partition_count &&
 # + if (evidence_roles(claims, node, partition, &roles) &&
 name: quarantine_ends_while_a_node_gains_keys
 seed_offset: 408682

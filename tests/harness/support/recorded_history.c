@@ -69,12 +69,16 @@ static struct id_set set_of(const uint32_t *ids, uint32_t count) {
     return set;
 }
 
+void recorded_store(struct recorded *recorded, uint32_t id) {
+    recorded->history->writes[id].dated = 1;
+}
+
 uint32_t recorded_write(struct recorded *recorded, struct write_request request,
                         const uint32_t *seen, uint32_t seen_count, uint64_t begun, uint64_t ended,
                         enum write_outcome outcome) {
     struct id_set set = set_of(seen, seen_count);
     uint32_t id = history_begin_write(recorded->history, &request, &set, at(begun));
-    truth_note_stored(recorded->history, id);
+    recorded_store(recorded, id);
     if (outcome != WRITE_UNDER_WAY)
         history_end_write(recorded->history, id, outcome, at(ended));
     return id;
@@ -110,13 +114,16 @@ void recorded_read(struct recorded *recorded, uint32_t client, uint32_t key, con
     history_end_read(recorded->history, &read, &set, at(ended));
 }
 
-uint32_t recorded_lose(struct recorded *recorded, uint32_t id, uint32_t node, enum loss_kind kind,
-                       uint64_t when, bool is_last) {
-    struct lost_copy lost = {.write = id, .node = node, .kind = kind, .at = at(when).nanoseconds};
-    uint32_t loss = truth_note_lost(recorded->history, lost);
-    if (is_last)
-        truth_note_gone(recorded->history, id, lost.at);
-    return loss;
+struct lost_copy *recorded_lose(struct recorded *recorded, uint32_t id, uint32_t node,
+                                enum loss_kind kind, uint64_t when, bool is_last) {
+    struct write_record *write = &recorded->history->writes[id];
+    struct lost_copy loss = {
+        .write = id, .node = node, .target = AS_DATA, .kind = kind, .at = at(when).nanoseconds};
+    if (is_last && !write->was_gone) {
+        write->was_gone = true;
+        write->gone = (struct span){loss.at, UINT64_MAX};
+    }
+    return ledger_add_loss(recorded->history->ledger, write->key, loss);
 }
 
 void recorded_clock(struct recorded *recorded, uint32_t node, uint64_t when, int64_t offset) {

@@ -11,8 +11,8 @@
 #ifndef DUNLIN_TESTS_HARNESS_RECORDED_HISTORY_H
 #define DUNLIN_TESTS_HARNESS_RECORDED_HISTORY_H
 
+#include "harness/judge/ledger/ledger.h"
 #include "harness/judge/oracles/oracle.h"
-#include "harness/judge/truth/truth_notes.h"
 
 struct recorded {
     struct scenario *scenario;
@@ -29,6 +29,8 @@ void recorded_end(struct recorded *recorded);
 /* All nodes have served from the start, and every key lives on the first n of them. */
 void recorded_serve(struct recorded *recorded);
 
+/* Some store has taken the write. recorded_write() says so too. */
+void recorded_store(struct recorded *recorded, uint32_t id);
 /* Times are milliseconds. */
 uint32_t recorded_write(struct recorded *recorded, struct write_request request,
                         const uint32_t *seen, uint32_t seen_count, uint64_t begun, uint64_t ended,
@@ -41,10 +43,9 @@ uint32_t recorded_set(struct recorded *recorded, uint32_t client, uint32_t key, 
                       uint64_t ended);
 void recorded_read(struct recorded *recorded, uint32_t client, uint32_t key, const uint32_t *ids,
                    uint32_t count, uint64_t begun, uint64_t ended);
-/* A fault destroys the node's copy of the write; with `is_last`, no other node has one. Returns the
- * number of the loss. */
-uint32_t recorded_lose(struct recorded *recorded, uint32_t id, uint32_t node, enum loss_kind kind,
-                       uint64_t when, bool is_last);
+/* A fault destroys the node's copy of the write; with `is_last`, no other node has one. */
+struct lost_copy *recorded_lose(struct recorded *recorded, uint32_t id, uint32_t node,
+                                enum loss_kind kind, uint64_t when, bool is_last);
 /* From then on the node's clock is off by so much. */
 void recorded_clock(struct recorded *recorded, uint32_t node, uint64_t when, int64_t offset);
 /* What all owners hold in the end. */

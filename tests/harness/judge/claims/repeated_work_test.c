@@ -18,7 +18,6 @@ static const struct instant NOW = {1};
 
 struct bench {
     struct recorded recorded;
-    struct ledger ledger;
     struct repeated_work work;
     struct object object;
     struct buffer encoded, entries;
@@ -31,8 +30,7 @@ static int begin(void **state) {
     bench = (struct bench){0};
     recorded_begin(&bench.recorded, "name: work\nclients: [{keys: 1}]\n");
     bench.recorded.history->truth.uptime->nodes[N2].informed_since = 0;
-    ledger_init(&bench.ledger, bench.recorded.history);
-    repeated_work_init(&bench.work, &bench.ledger, N2);
+    repeated_work_init(&bench.work, bench.recorded.history->ledger, N2);
     struct object_write write = {.counter = 1, .value = bytes_of_text("value"), .at = {10}};
     struct dot dot;
     assert_int_equal(object_write(&bench.object, ACTOR, NULL, &write, &dot), OBJECT_OK);
@@ -47,14 +45,13 @@ static int end(void **state) {
     buffer_deinit(&bench.encoded);
     buffer_deinit(&bench.entries);
     repeated_work_deinit(&bench.work);
-    ledger_deinit(&bench.ledger);
     recorded_end(&bench.recorded);
     return 0;
 }
 
 static void store(uint32_t node) {
     struct stored stored = {.node = node, .target = AS_DATA, .sequence = 1};
-    (void)ledger_store(&bench.ledger, &stored, &bench.object, NOW);
+    (void)ledger_store(bench.recorded.history->ledger, &stored, &bench.object, NOW);
 }
 
 static struct peer_message message_of(enum peer_message_kind kind) {

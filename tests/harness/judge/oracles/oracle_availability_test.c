@@ -334,7 +334,7 @@ static void a_node_that_drains_answers_the_writes_that_it_has_begun(void **state
     drain(&recorded, N1, 20);
     oracle_check_request(recorded.history, &closed, second(21));
     assert_oracle_silent(&recorded);
-    truth_note_stored(recorded.history, id);
+    recorded_store(&recorded, id);
     oracle_check_request(recorded.history, &closed, second(21));
     assert_oracle_speaks(&recorded, ORACLE_GRACEFUL_STOP);
     recorded_end(&recorded);

@@ -20,7 +20,6 @@ static const uint16_t OWNERS[2 * NODE_REPLICAS_MAX] = {N1, N2, N3, NO_OWNER};
 static struct {
     struct recorded recorded;
     struct history *history;
-    struct ledger ledger;
     struct arena arena;
     struct object object;
     uint64_t now;
@@ -43,15 +42,12 @@ static int begin(void **state) {
     bench.history->owners = OWNERS;
     recorded_serve(&bench.recorded);
     bench.now = 0;
-    ledger_init(&bench.ledger, bench.history);
-    bench.history->updates->ledger = &bench.ledger;
     pass(START);
     return 0;
 }
 
 static int end(void **state) {
     (void)state;
-    ledger_deinit(&bench.ledger);
     arena_deinit(&bench.arena);
     recorded_end(&bench.recorded);
     return 0;
@@ -89,8 +85,8 @@ static void store_everywhere(struct sibling sibling) {
     bench.object.siblings[0].dot = (struct dot){.actor = 1, .counter = 1};
     for (uint32_t node = 0; node < NODES; node++) {
         struct stored stored = {.node = node, .target = AS_DATA, .sequence = 1};
-        (void)ledger_store(&bench.ledger, &stored, &bench.object, now());
-        generations_store(bench.history, &bench.ledger, &stored, &bench.object, now());
+        (void)ledger_store(bench.history->ledger, &stored, &bench.object, now());
+        generations_store(bench.history, bench.history->ledger, &stored, &bench.object, now());
     }
 }
 
@@ -127,7 +123,7 @@ static void get(struct shown shown) {
 }
 
 static void finish(void) {
-    oracle_check_updates(bench.history, &bench.ledger, 0, now());
+    oracle_check_updates(bench.history, bench.history->ledger, 0, now());
 }
 
 /* --- effects ---------------------------------------------------------------------------------- */
@@ -309,7 +305,7 @@ static void a_time_of_day_deletes_only_when_it_has_passed(void **state) {
     assert_oracle_speaks(&bench.recorded, ORACLE_LOST_WRITES);
     bench.history->verdict.failed = false;
     answer(ask_until(ACTION_EXPIRE, EPOCH + 1000), (struct write_answer){0});
-    truth_note_minted(bench.history, 0, true, now().nanoseconds);
+    bench.history->ledger->keys[0].buried_at = now().nanoseconds;
     recorded_finish(&bench.recorded, 0, NULL, 0);
     assert_oracle_silent(&bench.recorded);
 }

@@ -73,8 +73,8 @@ static void a_loss_excuses_reads_only_until_it_is_repaired(void **state) {
     (void)state;
     struct recorded recorded;
     uint32_t id = write_once(&recorded, 0);
-    uint32_t loss = recorded_lose(&recorded, id, 2, LOSS_UNSYNCED, 30, false);
-    truth_note_repaired(recorded.history, loss, milliseconds(70).nanoseconds);
+    struct lost_copy *loss = recorded_lose(&recorded, id, 2, LOSS_UNSYNCED, 30, false);
+    loss->lacked.until = milliseconds(70).nanoseconds;
     assert_false(truth_may_miss(recorded.history, id, 1, between(21, 29)));
     assert_true(truth_may_miss(recorded.history, id, 1, between(60, 80)));
     assert_false(truth_may_miss(recorded.history, id, 1, between(71, 80)));
@@ -85,10 +85,10 @@ static void replicas_that_keep_a_write_beyond_its_quorum_count(void **state) {
     (void)state;
     struct recorded recorded;
     uint32_t id = write_once(&recorded, 0);
-    truth_note_arrival(recorded.history, id, 1, milliseconds(15).nanoseconds);
-    truth_note_arrival(recorded.history, id, 2, milliseconds(15).nanoseconds);
+    ledger_note_arrival(recorded.history->ledger, id, 1, milliseconds(15).nanoseconds);
+    ledger_note_arrival(recorded.history->ledger, id, 2, milliseconds(15).nanoseconds);
     recorded_lose(&recorded, id, 2, LOSS_UNSYNCED, 30, false);
-    truth_note_arrival(recorded.history, id, 4, milliseconds(50).nanoseconds);
+    ledger_note_arrival(recorded.history->ledger, id, 4, milliseconds(50).nanoseconds);
     assert_true(truth_may_miss(recorded.history, id, 1, between(40, 60)));
     assert_false(truth_may_miss(recorded.history, id, 1, between(51, 60)));
     recorded_end(&recorded);
@@ -113,11 +113,9 @@ static void an_old_disk_excuses_reads_until_it_has_the_copy_again(void **state) 
     struct recorded recorded;
     uint32_t id = write_once(&recorded, 0);
     truth_note_rollback(recorded.history, 2, false, milliseconds(30).nanoseconds);
-    uint32_t loss =
-        truth_note_lost(recorded.history, (struct lost_copy){id, 2, LOSS_REPLACED, false,
-                                                             milliseconds(30).nanoseconds});
+    struct lost_copy *loss = recorded_lose(&recorded, id, 2, LOSS_REPLACED, 30, false);
     truth_note_start(recorded.history, 2, milliseconds(40).nanoseconds);
-    truth_note_repaired(recorded.history, loss, milliseconds(70).nanoseconds);
+    loss->lacked.until = milliseconds(70).nanoseconds;
     assert_false(truth_may_miss(recorded.history, id, 1, between(31, 39)));
     assert_true(truth_may_miss(recorded.history, id, 1, between(60, 65)));
     assert_false(truth_may_miss(recorded.history, id, 1, between(71, 80)));
@@ -277,7 +275,7 @@ static void a_write_below_the_floor_takes_along_only_what_it_had_seen(void **sta
         recorded_begin(&recorded, OWNED);
         uint32_t first = recorded_put(&recorded, 0, 0, NULL, 0, 10, 20);
         uint32_t second = recorded_put(&recorded, 1, 0, &first, seen, 30, 40);
-        history_note_below_floor(recorded.history, second);
+        recorded.history->writes[second].is_below_floor = true;
         recorded_finish(&recorded, 0, NULL, 0);
         if (seen == 1)
             assert_oracle_silent(&recorded);
