@@ -1,5 +1,4 @@
-/* One key of a Redis server, and what may happen to it that no reply tells of. */
-#include "harness/judge/oracles/command_order_internal.h"
+#include "harness/judge/oracles/command_model.h"
 
 #include "engine/base/min_max.h"
 
@@ -93,11 +92,13 @@ static bool has_value(const struct key_situation *situation,
         return value->exists && !value->is_number;
     case NEEDS_NO_CHANGE:
         return (situation->watchers & bit_of(command)) != 0;
+    case NEEDS_IMPOSSIBLE:
+        return false;
     }
     CHECK_UNREACHABLE("a command has one of the needs");
 }
 
-static bool fits(const struct key_situation *situation, const struct ordered_command *command) {
+bool model_fits(const struct key_situation *situation, const struct ordered_command *command) {
     if (situation->dating == DATING_KNOWN && command->begun > situation->expiry.by)
         return false;
     enum deadline_need need = command->deadline_need;
@@ -111,13 +112,14 @@ static bool changes(const struct ordered_command *command) {
     return command->effect != KEEPS_VALUE || command->deadline_effect != KEEPS_DEADLINE;
 }
 
-static void set_dating(struct key_situation *situation, enum dating dating) {
+static void set_dating(struct key_situation *situation, enum deadline_state dating) {
     situation->dating = dating;
     situation->expiry = (struct expiry_times){0};
     situation->watchers = 0;
 }
 
-static void set_value(struct key_situation *situation, struct shown value, enum dating dating) {
+static void set_value(struct key_situation *situation, struct shown value,
+                      enum deadline_state dating) {
     situation->value = value;
     set_dating(situation, dating);
 }
@@ -129,12 +131,15 @@ static bool may_change_nothing(const struct key_situation *situation,
            command->deadline_need != HAS_DEADLINE && situation->dating != DATING_KNOWN;
 }
 
-static void apply(struct key_situation *situation, const struct ordered_command *command) {
+void model_apply(struct key_situation *situation, const struct ordered_command *command) {
     if (changes(command) && !may_change_nothing(situation, command))
         situation->watchers = 0;
     situation->watchers |= command->watches ? bit_of(command) : 0;
     if (command->effect == LEAVES_VALUE)
         situation->value = command->left;
+    if (command->effect == ADDS_AMOUNT)
+        situation->value = (struct shown){true, true, situation->value.write,
+                                          situation->value.sum + command->amount};
     if (command->deadline_effect == CLEARS_DEADLINE || !situation->value.exists) {
         situation->dating = DATING_NONE;
         situation->expiry = (struct expiry_times){0};
@@ -146,7 +151,7 @@ static void apply(struct key_situation *situation, const struct ordered_command 
 
 bool model_only_reads(const struct key_situation *situation,
                       const struct ordered_command *command) {
-    return !changes(command) && !command->watches && fits(situation, command);
+    return !changes(command) && !command->watches && model_fits(situation, command);
 }
 
 /* --- what may have come before it ------------------------------------------------------------- */
@@ -249,11 +254,11 @@ static bool is_hopeless(const struct key_situation *situation,
 static bool run_if_it_fits(const struct doubts *doubts, const struct key_situation *situation,
                            const struct ordered_command *command, bool is_forced,
                            struct situations *results) {
-    if (!is_forced && !fits(situation, command))
+    if (!is_forced && !model_fits(situation, command))
         return false;
     struct key_situation *result = LIST_ADD(results);
     *result = *situation;
-    apply(result, command);
+    model_apply(result, command);
     /* A deadline in doubt that changed only after a WATCH would abort its EXEC. */
     if (command->watches && situation->dating == DATING_KNOWN)
         return false;

@@ -1,7 +1,8 @@
-#include "harness/judge/oracles/command_order_internal.h"
+#include "harness/judge/oracles/command_model.h"
 
 #include "engine/base/hash.h"
 #include "engine/base/id_map.h"
+#include "harness/judge/oracles/register_order.h"
 
 #include <stdlib.h>
 
@@ -185,7 +186,9 @@ static int compare_moments(const void *left, const void *right) {
 }
 
 enum order_verdict command_order_find(struct ordered_command *commands, uint32_t count,
-                                      uint32_t *culprit) {
+                                      struct order_conflict *conflict) {
+    if (register_takes(commands, count))
+        return register_has_order(commands, count, conflict) ? ORDER_FOUND : ORDER_NONE;
     end_seen_writes(commands, count);
     LIST_OF(struct moment) moments = {0};
     for (uint32_t i = 0; i < count; i++) {
@@ -201,8 +204,8 @@ enum order_verdict command_order_find(struct ordered_command *commands, uint32_t
     *LIST_ADD(&search.possible) = (struct key_situation){0};
     enum order_verdict verdict = ORDER_FOUND;
     for (uint32_t i = 0; i < moments.count && verdict == ORDER_FOUND; i++) {
-        *culprit = moments.items[i].command;
-        verdict = take_moment(&search, &commands[*culprit], moments.items[i].kind);
+        *conflict = (struct order_conflict){.culprit = moments.items[i].command};
+        verdict = take_moment(&search, &commands[conflict->culprit], moments.items[i].kind);
     }
     LIST_DEINIT(&moments);
     LIST_DEINIT(&search.possible);

@@ -15,8 +15,10 @@
  * effect only where a reply needs one, as does expiry. That may accept a history that has no order,
  * and never refuses one that has.
  *
- *     uint32_t culprit;
- *     if (command_order_find(commands, count, &culprit) == ORDER_NONE) ...
+ * Commands that only read, set and delete need no search (register_order.c).
+ *
+ *     struct order_conflict conflict;
+ *     if (command_order_find(commands, count, &conflict) == ORDER_NONE) ...
  */
 #ifndef DUNLIN_HARNESS_COMMAND_ORDER_H
 #define DUNLIN_HARNESS_COMMAND_ORDER_H
@@ -33,6 +35,7 @@ enum value_need {
     NEEDS_SUMMAND,     /* `found`; if that is a counter at 0, absence will do */
     NEEDS_TEXT,        /* a value that is no number */
     NEEDS_NO_CHANGE,   /* since its client's last command that `watches` */
+    NEEDS_IMPOSSIBLE,  /* no Redis server gives its reply */
 };
 
 /* The last two are also met by an absent key. */
@@ -55,7 +58,7 @@ struct ordered_command {
     enum value_need need;
     enum deadline_need deadline_need;
     struct shown found;
-    enum value_effect effect; /* only an increment in doubt has ADDS_AMOUNT */
+    enum value_effect effect; /* only an increment without a reply has ADDS_AMOUNT */
     enum deadline_effect deadline_effect;
     struct shown left;
     int64_t amount;
@@ -64,9 +67,23 @@ struct ordered_command {
 
 enum order_verdict { ORDER_FOUND, ORDER_NONE, ORDER_UNDECIDED /* too many commands overlap */ };
 
-/* The key is absent at first. With ORDER_NONE, `culprit` is the index of the first command at whose
- * end no order is left. The commands may be changed. */
+enum conflict_kind {
+    CONFLICT_UNEXPLAINED, /* no order is left at the culprit's end */
+    CONFLICT_BETWEEN, /* `value` was there by `known` and again at `asked`; `other` came between */
+    CONFLICT_ABSENT,  /* a read that ended at `asked` gave nothing. `value` was there by `known`,
+                           * and no delete can stand between */
+    CONFLICT_EARLY,   /* a read gave `value` and ended at `known`, before its write began */
+};
+
+struct order_conflict {
+    enum conflict_kind kind;
+    uint32_t culprit; /* the index of a command that does not fit */
+    uint32_t value, other;
+    uint32_t known, asked; /* places */
+};
+
+/* The key is absent at first. `conflict` is set with ORDER_NONE. The commands may be changed. */
 enum order_verdict command_order_find(struct ordered_command *commands, uint32_t count,
-                                      uint32_t *culprit);
+                                      struct order_conflict *conflict);
 
 #endif

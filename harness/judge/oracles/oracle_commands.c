@@ -31,17 +31,20 @@ static bool describe_early_watch(const struct logged_operation *operation,
 
 /* --- writes ----------------------------------------------------------------------------------- */
 
-/* Which of two deadlines is the later one is left to the reply. */
+/* Which of two deadlines is the later one is left to the reply. The EXPIRE of a transaction follows
+ * an increment, so it never meets an absent key. */
 static enum deadline_need need_of_expire(const struct write_record *write, bool is_done) {
+    enum deadline_need refusal =
+        write->action == ACTION_MULTI ? HAS_DEADLINE : HAS_DEADLINE_IF_THERE;
     switch ((enum expire_if)write->expire_if) {
     case EXPIRE_NX:
-        return is_done ? LACKS_DEADLINE : HAS_DEADLINE_IF_THERE;
+        return is_done ? LACKS_DEADLINE : refusal;
     case EXPIRE_XX:
         return is_done ? HAS_DEADLINE : LACKS_DEADLINE;
     case EXPIRE_GT:
         return is_done ? HAS_DEADLINE : ANY_DEADLINE;
     case EXPIRE_LT:
-        return is_done ? ANY_DEADLINE : HAS_DEADLINE_IF_THERE;
+        return is_done ? ANY_DEADLINE : refusal;
     case EXPIRE_ALWAYS:
     case EXPIRE_ANY:
         break;
@@ -82,6 +85,8 @@ static void describe_condition(const struct write_record *write, struct ordered_
 /* EXEC may always say that the key has changed. */
 static void describe_declined(const struct write_record *write, struct ordered_command *command) {
     enum client_action action = write->action;
+    if (action == ACTION_KEEPTTL || !action_is(action, ACTION_CONDITIONAL | ACTION_DATES))
+        command->need = NEEDS_IMPOSSIBLE;
     if (action == ACTION_SETNX)
         command->need = NEEDS_PRESENCE;
     if (action == ACTION_SETXX || (action == ACTION_EXPIRE && write->expire_if == EXPIRE_ALWAYS))
@@ -108,11 +113,26 @@ static void describe_reply(const struct write_record *write, const struct shown 
         command->found = command->left = *shown;
         command->found.sum -= write->amount;
     }
+    if (write->leaves_deadline && write->expire_if == EXPIRE_ALWAYS)
+        command->need = NEEDS_IMPOSSIBLE;
     /* These change nothing, so a WATCH does not notice them. */
     if (action == ACTION_REMOVE && !shown->exists) {
         command->effect = KEEPS_VALUE;
         command->deadline_effect = KEEPS_DEADLINE;
     }
+}
+
+void oracle_describe_write(const struct write_record *write, uint32_t id, const struct shown *reply,
+                           struct ordered_command *command) {
+    if (write->is_declined) {
+        describe_declined(write, command);
+    } else {
+        describe_effect(write, id, command);
+        if (write->blind || write->is_update)
+            describe_condition(write, command);
+    }
+    if (reply != NULL)
+        describe_reply(write, reply, command);
 }
 
 /* The owner does not look at its clock between the commands of one round. */
@@ -149,43 +169,88 @@ bool oracle_describe_command(const struct history *history, const struct clock_b
         return is_answered && describe_read(operation, command);
     if (operation->end == OPERATION_FAILED || (write->is_declined && !is_answered))
         return false;
-    if (write->is_declined)
-        describe_declined(write, command);
-    else
-        describe_effect(write, operation->write, command);
     /* Early writes may have met stale values, but no SET NX replaces what consensus has shown. */
-    if (!write->is_declined && (!is_early || write->action == ACTION_SETNX) &&
-        (write->blind || write->is_update))
-        describe_condition(write, command);
-    if (is_answered && !write->is_of_flush)
-        describe_reply(write, &operation->shown, command);
+    if (is_early && write->action != ACTION_SETNX)
+        describe_effect(write, operation->write, command);
+    else
+        oracle_describe_write(write, operation->write,
+                              is_answered && !write->is_of_flush ? &operation->shown : NULL,
+                              command);
     if (command->deadline_effect == SETS_DEADLINE)
         command->expiry = expiry_of(history, clocks, write, is_answered);
     return true;
 }
 
-static void report(struct history *history, const struct logged_operation *operation,
-                   struct instant now) {
-    struct buffer text = {0};
-    text_append(&text, history_command(history, operation));
+static void append_unexplained(const struct history *history,
+                               const struct logged_operation *operation, struct buffer *to) {
+    append_format(to, "no order explains %s", history_command(history, operation));
     if (operation->write != 0)
-        append_format(&text, " #%u", operation->write);
-    text_append(&text, " of ");
-    history_key_text(history, operation->key, &text);
+        append_format(to, " #%u", operation->write);
+    text_append(to, " of ");
+    history_key_text(history, operation->key, to);
     if (operation->end != OPERATION_DONE)
-        text_append(&text, ", whose value was read");
+        text_append(to, ", whose value was read");
     else if (operation->shown.write != 0 && !operation->shown.is_number)
-        append_format(&text, ", which gave #%u", operation->shown.write);
+        append_format(to, ", which gave #%u", operation->shown.write);
     else if (operation->reply != NULL)
-        append_format(&text, ", which gave %s", operation->reply);
+        append_format(to, ", which gave %s", operation->reply);
     else if (operation->write == 0)
-        text_append(&text, ", which gave nil");
+        text_append(to, ", which gave nil");
+    append_format(to, ", begun at %.6f s, beside the commands before it",
+                  (double)operation->begun / 1e9);
+}
+
+static double seconds_at(const struct operation_log *log, uint32_t moment) {
+    const struct logged_operation *operation = &log->operations[log->moments[moment]];
+    return (double)(operation->from == moment ? operation->begun : operation->ended) / 1e9;
+}
+
+static void append_conflict(const struct history *history, uint32_t key,
+                            const struct order_conflict *conflict, struct buffer *to) {
+    double known = seconds_at(history->log, conflict->known);
+    double asked = seconds_at(history->log, conflict->asked);
+    text_append(to, conflict->kind == CONFLICT_EARLY ? "a read of " : "");
+    history_key_text(history, key, to);
+    if (conflict->kind == CONFLICT_EARLY) {
+        append_format(to, " gave #%u and ended at %.6f s, before that was written", conflict->value,
+                      known);
+    } else if (conflict->kind == CONFLICT_ABSENT) {
+        append_format(to,
+                      " was absent in a read that ended at %.6f s: #%u was there by %.6f s, and "
+                      "no delete can stand between",
+                      asked, conflict->value, known);
+    } else {
+        append_format(to, " went back: #%u was there by %.6f s and again at %.6f s, and ",
+                      conflict->value, known, asked);
+        if (conflict->other != 0)
+            append_format(to, "#%u came in between", conflict->other);
+        else
+            text_append(to, "it was absent in between");
+    }
+}
+
+enum order_verdict oracle_check_order(struct history *history, struct ordered_command *commands,
+                                      uint32_t count, struct instant now) {
+    struct order_conflict conflict;
+    enum order_verdict verdict = command_order_find(commands, count, &conflict);
+    if (verdict != ORDER_NONE)
+        return verdict;
+    const struct logged_operation *operation =
+        &history->log->operations[history->log->moments[commands[conflict.culprit].from]];
+    struct buffer text = {0};
+    if (conflict.kind == CONFLICT_UNEXPLAINED) {
+        append_unexplained(history, operation, &text);
+        conflict.value = operation->write;
+        conflict.other = operation->shown.write;
+    } else {
+        append_conflict(history, operation->key, &conflict, &text);
+    }
     history_fail(history,
                  VIOLATION(ORACLE_LINEARIZABILITY, now, .key = named(operation->key),
-                           .writes = {operation->write, operation->shown.write}),
-                 "no order explains %.*s, begun at %.6f s, beside the commands before it",
-                 (int)text.size, (const char *)text.data, (double)operation->begun / 1e9);
+                           .writes = {conflict.value, conflict.other}),
+                 "%.*s", (int)text.size, (const char *)text.data);
     buffer_deinit(&text);
+    return verdict;
 }
 
 enum order_verdict oracle_check_commands(struct history *history, const struct clock_bounds *clocks,
@@ -193,13 +258,11 @@ enum order_verdict oracle_check_commands(struct history *history, const struct c
                                          struct span span, struct instant now) {
     const struct operation_log *log = history->log;
     struct ordered_command *commands = memory_allocate_zeroed(count + 1, sizeof *commands);
-    uint32_t taken = 0, culprit = 0;
+    uint32_t taken = 0;
     for (uint32_t i = 0; i < count && log->operations[operations[i]].begun < span.until; i++)
         taken += oracle_describe_command(history, clocks, &log->operations[operations[i]], span,
                                          &commands[taken]);
-    enum order_verdict verdict = command_order_find(commands, taken, &culprit);
-    if (verdict == ORDER_NONE)
-        report(history, &log->operations[log->moments[commands[culprit].from]], now);
+    enum order_verdict verdict = oracle_check_order(history, commands, taken, now);
     memory_release(commands);
     return verdict;
 }

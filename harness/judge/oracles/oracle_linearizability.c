@@ -2,11 +2,9 @@
  * key. */
 #include "harness/judge/oracles/oracle.h"
 #include "harness/judge/oracles/oracle_commands.h"
-#include "harness/judge/oracles/register_order.h"
 #include "harness/judge/record/key_promises.h"
 #include "harness/judge/truth/truth_consensus.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 
 static uint32_t replicas_of(const struct history *history, uint32_t key, uint32_t *unasked) {
@@ -19,7 +17,7 @@ static uint32_t replicas_of(const struct history *history, uint32_t key, uint32_
 struct key_operations {
     const struct history *history;
     const struct operations_by_key *by_key;
-    struct register_operation *judged;
+    struct ordered_command *judged;
     struct clock_bounds *clocks; /* null until a key needs them */
     uint32_t key, from, until;
     uint64_t cut;      /* what follows is not promised to fit */
@@ -61,38 +59,43 @@ static bool is_plain(const struct write_record *write) {
     return write->blind && !write->is_update && write->ttl == 0;
 }
 
+/* The sum of a counter is not judged here. */
+static struct shown value_of(uint32_t id) {
+    return (struct shown){.exists = id != 0, .write = id};
+}
+
 /* Any other write is left out with the reads that return it. If it deletes, it may do so at any
  * time. */
 static bool take_write(struct key_operations *of, const struct logged_operation *operation,
-                       struct register_operation *judged) {
+                       struct ordered_command *judged) {
     const struct write_record *write = &of->history->writes[operation->write];
     if ((write->ttl != 0 || write->is_update) && operation->begun < of->dated_at)
         of->dated_at = operation->begun;
     bool is_done =
         is_plain(write) && operation->end == OPERATION_DONE && operation->ended < of->cut;
-    *judged = (struct register_operation){.from = operation->from,
-                                          .until = is_done ? operation->until : REGISTER_OPEN,
-                                          .writes = true,
-                                          .value = write->deletes ? 0 : operation->write};
+    *judged = (struct ordered_command){.from = operation->from,
+                                       .until = is_done ? operation->until : ORDER_IN_DOUBT,
+                                       .effect = LEAVES_VALUE,
+                                       .left = value_of(write->deletes ? 0 : operation->write)};
     return is_plain(write) || write->deletes;
 }
 
 /* A read that asks for a smaller quorum gives the guarantee up. */
 static bool take_read(const struct key_operations *of, const struct logged_operation *operation,
-                      struct register_operation *judged) {
+                      struct ordered_command *judged) {
     const struct history *history = of->history;
     struct read_record read = {
         .client = operation->client, .key = of->key, .one_winner = operation->one_winner};
-    *judged = (struct register_operation){
-        .from = operation->from,
-        .until = operation->until,
-        .value = operation->id_count == 0 ? 0 : history->log->ids[operation->ids_from]};
+    uint32_t id = operation->id_count == 0 ? 0 : history->log->ids[operation->ids_from];
+    *judged = (struct ordered_command){.from = operation->from,
+                                       .until = operation->until,
+                                       .need = NEEDS_VALUE,
+                                       .found = value_of(id)};
     return operation->end == OPERATION_DONE && operation->ended < of->cut && !operation->asks_ttl &&
            operation->id_count <= 1 &&
            (history_demands(history, ORACLE_LINEARIZABILITY) || !promises_less(history, &read)) &&
-           (judged->value == 0 ? operation->ended < of->dated_at
-                               : judged->value < history->write_count &&
-                                     is_plain(&history->writes[judged->value]));
+           (id == 0 ? operation->ended < of->dated_at
+                    : id < history->write_count && is_plain(&history->writes[id]));
 }
 
 /* Fills in of->judged, and returns with how many operations. */
@@ -102,50 +105,13 @@ static uint32_t gather(struct key_operations *of) {
         count = 0; /* the first pass finds dated_at */
         for (uint32_t i = of->from; i < of->until && operation_at(of, i)->begun < of->cut; i++) {
             const struct logged_operation *operation = operation_at(of, i);
-            struct register_operation *judged = &of->judged[count];
+            struct ordered_command *judged = &of->judged[count];
             if (operation->end != OPERATION_FAILED)
                 count += operation->write != 0 ? take_write(of, operation, judged)
                                                : take_read(of, operation, judged);
         }
     }
     return count;
-}
-
-static double seconds_at(const struct operation_log *log, uint32_t moment) {
-    const struct logged_operation *operation = &log->operations[log->moments[moment]];
-    return (double)(operation->from == moment ? operation->begun : operation->ended) / 1e9;
-}
-
-static void report(struct history *history, uint32_t key, const struct register_conflict *conflict,
-                   struct instant now) {
-    struct buffer name = {0};
-    char other[32] = "it was absent";
-    history_key_text(history, key, &name);
-    buffer_put_u8(&name, 0);
-    double known = seconds_at(history->log, conflict->known);
-    double asked = seconds_at(history->log, conflict->asked);
-    if (conflict->other != 0)
-        snprintf(other, sizeof other, "#%u came", conflict->other);
-    if (conflict->kind == CONFLICT_BETWEEN)
-        history_fail(history,
-                     VIOLATION(ORACLE_LINEARIZABILITY, now, .key = named(key),
-                               .writes = {conflict->value, conflict->other}),
-                     "%s went back: #%u was there by %.6f s and again at %.6f s, and %s in between",
-                     (const char *)name.data, conflict->value, known, asked, other);
-    else if (conflict->kind == CONFLICT_ABSENT)
-        history_fail(
-            history,
-            VIOLATION(ORACLE_LINEARIZABILITY, now, .key = named(key), .writes = {conflict->value}),
-            "%s was absent in a read that ended at %.6f s: #%u was there by %.6f s, and "
-            "no delete can stand between",
-            (const char *)name.data, asked, conflict->value, known);
-    else
-        history_fail(
-            history,
-            VIOLATION(ORACLE_LINEARIZABILITY, now, .key = named(key), .writes = {conflict->value}),
-            "a read of %s gave #%u and ended at %.6f s, before that was written",
-            (const char *)name.data, conflict->value, known);
-    buffer_deinit(&name);
 }
 
 /* --- all commands on one key ------------------------------------------------------------------ */
@@ -253,17 +219,14 @@ static void check_key(struct history *history, struct key_operations *of, struct
     uint64_t promised_until = of->cut;
     if (!is_demanded)
         cut_at_losses(of);
-    struct register_conflict conflict;
     uint32_t judged = gather(of);
-    bool has_order = register_has_order(of->judged, judged, &conflict);
+    bool has_order = oracle_check_order(history, of->judged, judged, now) == ORDER_FOUND;
     count_register(history, of, promised_until, judged);
     bool is_whole = !record->has_updates && operation_at(of, of->until - 1)->begun < of->cut;
     history->figures[FIGURE_STRICT_KEYS] += !record->has_updates;
     history->figures[FIGURE_STRICT_KEYS_JUDGED] += is_whole;
     history->figures[FIGURE_KEYS_LINEARIZABLE] += has_order && is_whole;
     history->figures[FIGURE_KEYS_NOT_LINEARIZABLE] += !has_order;
-    if (!has_order)
-        report(history, of->key, &conflict, now);
 }
 
 void oracle_check_linearizability(struct history *history, struct instant now) {

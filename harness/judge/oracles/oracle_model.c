@@ -1,4 +1,5 @@
-/* A model of one Redis server, for each key. It judges a reply where the cluster promises the same:
+/* Runs each key's commands on command_model.h, and judges a reply where the cluster promises that
+ * of one Redis server:
  *
  *     the keyspace    every read meets every acknowledged write
  *     the key         since its last SET or DEL no fallback has taken part and no copy was lost; no
@@ -11,6 +12,8 @@
 #include "harness/judge/oracles/oracle_updates.h"
 
 #include "engine/base/text.h"
+#include "harness/judge/oracles/command_model.h"
+#include "harness/judge/oracles/oracle_commands.h"
 #include "harness/judge/record/key_promises.h"
 #include "server/text/quoting.h"
 
@@ -146,67 +149,42 @@ void oracle_model_ttl(struct history *history, const struct read_record *read, i
 
 /* --- writes ----------------------------------------------------------------------------------- */
 
-/* Whether EXPIRE leaves the deadline of a key that exists. Where the two deadlines are too close to
- * tell which is the later one, what the node `says` is right. */
-static bool leaves_deadline(const struct history *history, const struct write_record *write,
-                            struct wall_range present, bool says) {
-    struct wall_range asked = updates_deadline_of(history, write, write->ended);
-    bool has_none = present.most == 0;
-    switch ((enum expire_if)write->expire_if) {
-    case EXPIRE_NX:
-        return !has_none;
-    case EXPIRE_XX:
-        return has_none;
-    case EXPIRE_GT:
-        return has_none || asked.most <= present.least || (asked.least <= present.most && says);
-    case EXPIRE_LT:
-        return !has_none && (asked.least >= present.most || (asked.most >= present.least && says));
-    case EXPIRE_ALWAYS:
-    case EXPIRE_ANY:
-        break;
-    }
-    return false;
+/* EXEC may always run, because no WATCH is followed here. */
+static struct key_situation situation_of(const struct key_model *model) {
+    return (struct key_situation){.value = model->value,
+                                  .dating = model->deadline.most != 0 ? DATING_KNOWN : DATING_NONE,
+                                  .watchers = UINT64_MAX};
 }
 
-static struct write_answer answer_of_redis(const struct history *history,
-                                           const struct write_record *write,
-                                           const struct key_model *met) {
-    const struct shown *value = &met->value;
-    enum client_action action = write->action;
-    bool leaves = leaves_deadline(history, write, met->deadline,
-                                  write->is_declined || write->leaves_deadline);
-    if (action_is(action, ACTION_ADDS) && value->exists && !value->is_number)
-        return (struct write_answer){
-            action != ACTION_MULTI || leaves, leaves, true, {.exists = true}};
-    if (action_is(action, ACTION_ADDS))
-        return (struct write_answer){
-            false, leaves, true, {true, true, value->write, value->sum + write->amount}};
-    if (action_is(action, ACTION_SHOWS))
-        return (struct write_answer){action != ACTION_GETSET && !value->exists, false, true,
-                                     *value};
-    if (action == ACTION_PERSIST)
-        return (struct write_answer){.is_declined = met->deadline.most == 0};
-    if (action == ACTION_CAS || action == ACTION_DELIFEQ)
-        return (struct write_answer){.is_declined =
-                                         !value->exists || !shown_equals(value, &write->expected)};
-    if (action == ACTION_REMOVE)
-        return (struct write_answer){.is_declined = write->is_declined && !value->exists};
-    if (action == ACTION_WATCH)
-        return (struct write_answer){.is_declined = write->is_declined};
-    if (action == ACTION_KEEPTTL || !action_is(action, ACTION_CONDITIONAL | ACTION_DATES))
-        return (struct write_answer){0};
-    return (struct write_answer){.is_declined =
-                                     leaves || value->exists == (action == ACTION_SETNX)};
+/* The model leaves it to the reply which of two deadlines is the later one. That is needed only
+ * where they are too close to tell. */
+static bool compares_wrongly(const struct history *history, const struct write_record *write,
+                             struct wall_range present) {
+    if (present.most == 0 || (write->expire_if != EXPIRE_GT && write->expire_if != EXPIRE_LT))
+        return false;
+    struct wall_range asked = updates_deadline_of(history, write, write->ended);
+    struct wall_range later = write->expire_if == EXPIRE_GT ? asked : present;
+    struct wall_range earlier = write->expire_if == EXPIRE_GT ? present : asked;
+    return write->is_declined || write->leaves_deadline ? later.least > earlier.most
+                                                        : later.most <= earlier.least;
+}
+
+/* The count of a DEL is for check_race(). */
+static bool is_answer_of_redis(const struct history *history, uint32_t id,
+                               const struct write_answer *answer, const struct key_model *met) {
+    const struct write_record *write = &history->writes[id];
+    struct key_situation situation = situation_of(met);
+    struct ordered_command command = {0};
+    oracle_describe_write(write, id, answer->tells || answer->is_declined ? &answer->shown : NULL,
+                          &command);
+    return model_fits(&situation, &command) && !compares_wrongly(history, write, met->deadline);
 }
 
 static void check_answer(struct history *history, uint32_t id, const struct write_answer *answer,
                          const struct key_model *met, struct instant now) {
     const struct write_record *write = &history->writes[id];
-    struct write_answer wanted = answer_of_redis(history, write, met);
     history->figures[FIGURE_REPLIES_MODELLED]++;
-    if (answer->is_declined == wanted.is_declined &&
-        answer->leaves_deadline == wanted.leaves_deadline &&
-        shown_equals(&answer->shown, &wanted.shown))
+    if (is_answer_of_redis(history, id, answer, met))
         return;
     struct buffer text = {0}, got = {0};
     append_format(&text, "%s #%u", action_command(write->action), id);
@@ -224,19 +202,16 @@ static void check_answer(struct history *history, uint32_t id, const struct writ
     buffer_deinit(&got);
 }
 
+/* Overlapping increments may end in any order, so their amounts count, and not their replies. */
 static void apply(const struct history *history, uint32_t id, struct key_model *model) {
     const struct write_record *write = &history->writes[id];
-    enum client_action action = write->action;
-    if (action_is(action, ACTION_MINTS)) {
-        model->value = (struct shown){.exists = !write->deletes,
-                                      .is_number = action_is(action, ACTION_NUMBER),
-                                      .write = write->deletes ? 0 : id};
-    } else if (action_is(action, ACTION_ADDS) && !write->met_text) {
-        model->value.exists = model->value.is_number = true;
-        model->value.sum += write->amount;
-    }
-    if (action_is(action, ACTION_MINTS | ACTION_DATES) && action != ACTION_KEEPTTL &&
-        !write->leaves_deadline)
+    struct key_situation situation = situation_of(model);
+    struct ordered_command command = {0};
+    oracle_describe_write(write, id, NULL, &command);
+    if (!write->met_text)
+        model_apply(&situation, &command);
+    model->value = situation.value;
+    if (command.deadline_effect != KEEPS_DEADLINE)
         model->deadline = updates_deadline_of(history, write, write->ended);
 }
 

@@ -266,11 +266,11 @@ static void check_span(struct sequence *sequence, const uint32_t *operations, ui
         return;
     set_lapses(sequence);
     add_final_value(sequence, now);
-    uint32_t culprit = 0;
+    struct order_conflict conflict;
     enum order_verdict verdict =
-        command_order_find(sequence->commands.items, sequence->commands.count, &culprit);
+        command_order_find(sequence->commands.items, sequence->commands.count, &conflict);
     if (verdict == ORDER_NONE)
-        report(sequence, &sequence->commands.items[culprit], now);
+        report(sequence, &sequence->commands.items[conflict.culprit], now);
     if (verdict == ORDER_UNDECIDED)
         sequence->history->unjudged[ORACLE_SERIAL_UPDATES] = "too many writes of one key overlap";
 }

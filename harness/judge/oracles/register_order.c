@@ -5,6 +5,12 @@
 
 #include <stdlib.h>
 
+struct register_operation {
+    uint32_t from, until;
+    uint32_t value; /* 0: absent, as at the beginning */
+    bool writes;
+};
+
 /* All operations with one value, or a single one that deletes or gives nothing. */
 struct span {
     uint32_t known; /* the first end: from here on the value has been there */
@@ -19,7 +25,7 @@ struct judgement {
     uint32_t value_count, absence_count;
     uint32_t *holders; /* values that hold the register for longer than a moment */
     uint32_t holder_count;
-    struct register_conflict *conflict;
+    struct order_conflict *conflict;
 };
 
 static int compare_operations(const void *left, const void *right) {
@@ -34,7 +40,7 @@ static int compare_spans(const void *left, const void *right) {
     return (a->known > b->known) - (a->known < b->known);
 }
 
-static bool refuse(struct judgement *judgement, const struct register_conflict *conflict) {
+static bool refuse(struct judgement *judgement, const struct order_conflict *conflict) {
     *judgement->conflict = *conflict;
     return false;
 }
@@ -52,7 +58,7 @@ static const struct register_operation *find_write(const struct register_operati
 
 static void add_span(struct judgement *judgement, uint32_t value, uint32_t known, uint32_t asked) {
     /* A write in doubt that nobody read need not have happened. */
-    if (known != REGISTER_OPEN)
+    if (known != ORDER_IN_DOUBT)
         judgement->values[judgement->value_count++] =
             (struct span){.known = known, .asked = asked, .value = value};
 }
@@ -61,14 +67,14 @@ static void add_span(struct judgement *judgement, uint32_t value, uint32_t known
 static bool add_value(struct judgement *judgement, const struct register_operation *operations,
                       uint32_t count) {
     const struct register_operation *write = find_write(operations, count);
-    uint32_t known = REGISTER_OPEN, asked = 0;
+    uint32_t known = ORDER_IN_DOUBT, asked = 0;
     for (uint32_t i = 0; i < count; i++) {
         const struct register_operation *operation = &operations[i];
         if (write == NULL || operation->until < write->from)
-            return refuse(judgement, &(struct register_conflict){.kind = CONFLICT_EARLY,
-                                                                 .value = operation->value,
-                                                                 .known = operation->until,
-                                                                 .asked = operation->from});
+            return refuse(judgement, &(struct order_conflict){.kind = CONFLICT_EARLY,
+                                                              .value = operation->value,
+                                                              .known = operation->until,
+                                                              .asked = operation->from});
         known = min_u32(operation->until, known);
         asked = max_u32(operation->from, asked);
     }
@@ -119,11 +125,11 @@ static bool fits(struct judgement *judgement, const struct span *span) {
     const struct span *holder = holder_at(judgement, span->known);
     if (holder == NULL || holder->asked < span->known || span->asked < holder->known)
         return true;
-    return refuse(judgement, &(struct register_conflict){.kind = CONFLICT_BETWEEN,
-                                                         .value = holder->value,
-                                                         .other = span->value,
-                                                         .known = holder->known,
-                                                         .asked = holder->asked});
+    return refuse(judgement, &(struct order_conflict){.kind = CONFLICT_BETWEEN,
+                                                      .value = holder->value,
+                                                      .other = span->value,
+                                                      .known = holder->known,
+                                                      .asked = holder->asked});
 }
 
 static bool values_have_order(struct judgement *judgement) {
@@ -233,10 +239,10 @@ static bool deletes_suffice(struct judgement *judgement, struct supply *supply,
         move_on(supply, wanted[i].before);
         if (supply->latest > wanted[i].after || use_one(supply, wanted[i].before))
             continue;
-        return refuse(judgement, &(struct register_conflict){.kind = CONFLICT_ABSENT,
-                                                             .value = wanted[i].value->value,
-                                                             .known = wanted[i].value->known,
-                                                             .asked = wanted[i].before});
+        return refuse(judgement, &(struct order_conflict){.kind = CONFLICT_ABSENT,
+                                                          .value = wanted[i].value->value,
+                                                          .known = wanted[i].value->known,
+                                                          .asked = wanted[i].before});
     }
     return true;
 }
@@ -265,15 +271,48 @@ static bool absences_have_order(struct judgement *judgement) {
     return has_order;
 }
 
-bool register_has_order(struct register_operation *operations, uint32_t count,
-                        struct register_conflict *conflict) {
+/* --- commands --------------------------------------------------------------------------------- */
+
+static bool is_plain(const struct shown *value) {
+    return !value->is_number && value->exists == (value->write != 0);
+}
+
+bool register_takes(const struct ordered_command *commands, uint32_t count) {
+    for (const struct ordered_command *command = commands; command < commands + count; command++) {
+        bool reads = command->effect == KEEPS_VALUE && command->need == NEEDS_VALUE &&
+                     is_plain(&command->found) && command->until != ORDER_IN_DOUBT;
+        bool writes = command->effect == LEAVES_VALUE && command->need == NEEDS_NOTHING &&
+                      is_plain(&command->left) && command->lapses_at == 0;
+        if (!(reads || writes) || command->deadline_need != ANY_DEADLINE ||
+            command->deadline_effect == SETS_DEADLINE)
+            return false;
+    }
+    return true;
+}
+
+bool register_has_order(const struct ordered_command *commands, uint32_t count,
+                        struct order_conflict *conflict) {
+    struct register_operation *operations = calloc(count + 1, sizeof *operations);
     struct judgement judgement = {.values = calloc(count + 1, sizeof *judgement.values),
                                   .absences = calloc(count + 1, sizeof *judgement.absences),
                                   .holders = calloc(count + 1, sizeof *judgement.holders),
                                   .conflict = conflict};
-    CHECK(judgement.values != NULL && judgement.absences != NULL && judgement.holders != NULL);
+    CHECK(operations != NULL && judgement.values != NULL && judgement.absences != NULL &&
+          judgement.holders != NULL);
+    for (uint32_t i = 0; i < count; i++) {
+        const struct ordered_command *command = &commands[i];
+        bool writes = command->effect == LEAVES_VALUE;
+        operations[i] = (struct register_operation){
+            command->from, command->until, writes ? command->left.write : command->found.write,
+            writes};
+    }
     bool has_order = gather_spans(&judgement, operations, count) && values_have_order(&judgement) &&
                      absences_have_order(&judgement);
+    for (uint32_t i = 0; !has_order && i < count; i++) {
+        if (commands[i].from == conflict->asked || commands[i].until == conflict->asked)
+            conflict->culprit = i;
+    }
+    free(operations);
     free(judgement.values);
     free(judgement.absences);
     free(judgement.holders);

@@ -1,6 +1,5 @@
-/* register_order: whether there is an order that explains what clients saw of one register: each
- * operation stands between its beginning and its end, and each read gives what was written last
- * (linearizability).
+/* register_order: the fast path of command_order.h, for commands that only read, set and delete.
+ * Each read must give what was written last.
  *
  *     #1   |-write-|                |-read-|       #1 was there from `known` to `asked`, so nothing
  *               known               asked          else may stand between the two
@@ -10,41 +9,15 @@
  * stand together, and a look at their beginnings and ends is enough (Gibbons and Korach, Testing
  * shared memories, 1997). Only absence can come often, by deletes. A delete is used as late as it
  * may stand, and of several the one that has to end first.
- *
- *     struct register_conflict conflict;
- *     if (!register_has_order(operations, count, &conflict)) ...
  */
 #ifndef DUNLIN_HARNESS_REGISTER_ORDER_H
 #define DUNLIN_HARNESS_REGISTER_ORDER_H
 
-#include <stdint.h>
+#include "harness/judge/oracles/command_order.h"
 
-#define REGISTER_OPEN UINT32_MAX
-
-struct register_operation {
-    /* Places in the sequence of all beginnings and ends; each place is taken once. A write that is
-     * in doubt never ends (REGISTER_OPEN). */
-    uint32_t from, until;
-    uint32_t value; /* 0: absent, as at the beginning */
-    bool writes;
-};
-
-enum register_conflict_kind {
-    CONFLICT_BETWEEN, /* `value` was there by `known` and again at `asked`; `other` came between */
-    CONFLICT_ABSENT, /* a read that ended at `asked` gave nothing. `value` was there by `known`, and
-                       * no delete can stand between */
-    CONFLICT_EARLY,  /* a read gave `value` and ended at `known`, before its write began */
-};
-
-struct register_conflict {
-    enum register_conflict_kind kind;
-    uint32_t value, other;
-    uint32_t known, asked; /* places */
-};
-
-/* Changes the order of the operations. `conflict` is set when there is none. Takes as long as
- * sorting them. */
-bool register_has_order(struct register_operation *operations, uint32_t count,
-                        struct register_conflict *conflict);
+bool register_takes(const struct ordered_command *commands, uint32_t count);
+/* Takes as long as sorting the commands. `conflict` is set when there is no order. */
+bool register_has_order(const struct ordered_command *commands, uint32_t count,
+                        struct order_conflict *conflict);
 
 #endif

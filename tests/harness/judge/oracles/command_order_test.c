@@ -27,9 +27,9 @@
     COMMAND(a, b, LEAVES(TEXT(id)), .deadline_effect = SETS_DEADLINE, .expiry = {first, last})
 
 static bool has_order(struct ordered_command *commands, size_t size) {
-    uint32_t culprit;
+    struct order_conflict conflict;
     enum order_verdict verdict =
-        command_order_find(commands, (uint32_t)(size / sizeof *commands), &culprit);
+        command_order_find(commands, (uint32_t)(size / sizeof *commands), &conflict);
     assert_int_not_equal(verdict, ORDER_UNDECIDED);
     return verdict == ORDER_FOUND;
 }

@@ -1,4 +1,4 @@
-/* The judgement without a search against one that tries every order. */
+/* The judgement without a search against one that tries every order, and against the model. */
 #include "harness/judge/oracles/register_order.h"
 
 #include "engine/base/check.h"
@@ -13,6 +13,32 @@
 #include <cmocka.h>
 
 enum { OPERATIONS_MAX = 7, PLACES_MAX = 2 * OPERATIONS_MAX, CLIENTS = 4, HISTORIES = 100000 };
+
+struct register_operation {
+    uint32_t from, until;
+    uint32_t value; /* 0: absent */
+    bool writes;
+};
+
+/* With `searches`, a last command that demands nothing closes the fast path. */
+static bool finds_order(const struct register_operation *operations, uint32_t count, bool searches,
+                        struct order_conflict *conflict) {
+    struct ordered_command commands[OPERATIONS_MAX + 1];
+    for (uint32_t i = 0; i < count; i++) {
+        const struct register_operation *operation = &operations[i];
+        struct shown value = {.exists = operation->value != 0, .write = operation->value};
+        commands[i] = operation->writes
+                          ? (struct ordered_command){.effect = LEAVES_VALUE, .left = value}
+                          : (struct ordered_command){.need = NEEDS_VALUE, .found = value};
+        commands[i].deadline_effect = operation->writes ? CLEARS_DEADLINE : KEEPS_DEADLINE;
+        commands[i].from = operation->from;
+        commands[i].until = operation->until;
+    }
+    if (searches)
+        commands[count++] = (struct ordered_command){.from = PLACES_MAX, .until = PLACES_MAX + 1};
+    assert_int_equal(register_takes(commands, count), !searches);
+    return command_order_find(commands, count, conflict) == ORDER_FOUND;
+}
 
 struct small_history {
     struct register_operation operations[OPERATIONS_MAX];
@@ -49,7 +75,7 @@ static bool has_order(struct search *search, uint32_t left, uint32_t value, uint
     search->seen[left][value][now] = true;
     for (uint32_t i = 0; i < history->count; i++)
         is_over =
-            is_over && ((left >> i & 1) == 0 || history->operations[i].until == REGISTER_OPEN);
+            is_over && ((left >> i & 1) == 0 || history->operations[i].until == ORDER_IN_DOUBT);
     for (uint32_t i = 0; i < history->count && !is_over; i++) {
         if (goes_on_with(search, left, value, now, &history->operations[i]))
             return true;
@@ -65,7 +91,7 @@ static void end_one(struct small_history *history, struct prng *prng, uint32_t *
     *under_way = UINT32_MAX;
     operation->until = place;
     if (operation->writes && prng_below(prng, 6) == 0)
-        operation->until = REGISTER_OPEN;
+        operation->until = ORDER_IN_DOUBT;
 }
 
 static void begin_one(struct small_history *history, struct prng *prng, uint32_t *under_way,
@@ -75,7 +101,7 @@ static void begin_one(struct small_history *history, struct prng *prng, uint32_t
     uint32_t value = writes ? deletes ? 0 : history->count + 1 : prng_below(prng, OPERATIONS_MAX);
     *under_way = history->count;
     history->operations[history->count++] = (struct register_operation){
-        .from = place, .until = REGISTER_OPEN, .value = value, .writes = writes};
+        .from = place, .until = ORDER_IN_DOUBT, .value = value, .writes = writes};
 }
 
 /* Reads of values that were never written make most histories impossible, so they give nothing. */
@@ -122,14 +148,14 @@ static void it_agrees_with_a_search_through_every_order(void **state) {
     uint32_t with_order = 0;
     prng_init(&prng, 1, 1);
     for (uint32_t i = 0; i < HISTORIES; i++) {
-        struct small_history history, judged;
-        struct register_conflict conflict;
+        struct small_history history;
+        struct order_conflict conflict;
         draw_history(&history, &prng);
-        judged = history;
         struct search search = {.history = &history};
         bool expected = has_order(&search, ((uint32_t)1 << history.count) - 1, 0, 0);
-        bool found = register_has_order(judged.operations, judged.count, &conflict);
-        if (found != expected) {
+        bool found = finds_order(history.operations, history.count, false, &conflict);
+        if (found != expected || (i % 8 == 0 && finds_order(history.operations, history.count, true,
+                                                            &conflict) != found)) {
             print_history(&history);
             fail_msg("history %u %s an order", i, expected ? "has" : "has not");
         }
@@ -142,7 +168,7 @@ static void it_agrees_with_a_search_through_every_order(void **state) {
 
 static void a_value_that_comes_back_after_another_is_named(void **state) {
     (void)state;
-    struct register_conflict conflict;
+    struct order_conflict conflict;
     struct register_operation operations[] = {
         {.from = 0, .until = 3, .value = 7, .writes = true},
         {.from = 1, .until = 6, .value = 8, .writes = true},
@@ -150,18 +176,19 @@ static void a_value_that_comes_back_after_another_is_named(void **state) {
         {.from = 5, .until = 7, .value = 8},
         {.from = 8, .until = 9, .value = 7},
     };
-    assert_true(register_has_order(operations, 4, &conflict));
-    assert_false(register_has_order(operations, 5, &conflict));
+    assert_true(finds_order(operations, 4, false, &conflict));
+    assert_false(finds_order(operations, 5, false, &conflict));
     assert_int_equal(conflict.kind, CONFLICT_BETWEEN);
     assert_int_equal(conflict.value, 7);
     assert_int_equal(conflict.other, 8);
     assert_int_equal(conflict.known, 3);
     assert_int_equal(conflict.asked, 8);
+    assert_int_equal(conflict.culprit, 4);
 }
 
 static void one_delete_explains_no_absence_before_and_after_a_write(void **state) {
     (void)state;
-    struct register_conflict conflict;
+    struct order_conflict conflict;
     struct register_operation operations[] = {
         {.from = 0, .until = 1, .value = 7, .writes = true},
         {.from = 2, .until = 11, .value = 0, .writes = true},
@@ -169,7 +196,7 @@ static void one_delete_explains_no_absence_before_and_after_a_write(void **state
         {.from = 5, .until = 6, .value = 8, .writes = true},
         {.from = 7, .until = 8, .value = 0},
     };
-    assert_false(register_has_order(operations, 5, &conflict));
+    assert_false(finds_order(operations, 5, false, &conflict));
     assert_int_equal(conflict.kind, CONFLICT_ABSENT);
     assert_int_equal(conflict.value, 8);
 }

@@ -1,7 +1,13 @@
-/* command_order_internal: what the search (command_order.c) shares with its model of one key
- * (command_model.c). */
-#ifndef DUNLIN_HARNESS_COMMAND_ORDER_INTERNAL_H
-#define DUNLIN_HARNESS_COMMAND_ORDER_INTERNAL_H
+/* command_model: one key of a Redis server, for every oracle that judges replies.
+ *
+ * oracle_model.c runs each command as it ends. command_order.c searches among the orders of
+ * overlapping commands, with what expiry and writes in doubt may have done between them.
+ *
+ *     if (model_fits(&situation, &command))
+ *         model_apply(&situation, &command);
+ */
+#ifndef DUNLIN_HARNESS_COMMAND_MODEL_H
+#define DUNLIN_HARNESS_COMMAND_MODEL_H
 
 #include "engine/base/list.h"
 #include "harness/judge/oracles/command_order.h"
@@ -19,11 +25,11 @@ enum doubt {
     DOUBTS,
 };
 
-enum dating { DATING_NONE, DATING_KNOWN, DATING_UNKNOWN };
+enum deadline_state { DATING_NONE, DATING_KNOWN, DATING_UNKNOWN };
 
 struct key_situation {
     struct shown value;
-    enum dating dating;
+    enum deadline_state dating;
     struct expiry_times expiry;
     uint64_t watchers; /* a bit for each client that has seen no change since its WATCH */
     uint64_t done;     /* a bit for each command under way that has had its turn */
@@ -48,6 +54,9 @@ void doubts_lapse(struct doubts *doubts, const struct ordered_command *command,
                   struct situations *possible);
 void doubts_deinit(struct doubts *doubts);
 
+/* Whether a server in this situation gives the command's reply. */
+bool model_fits(const struct key_situation *situation, const struct ordered_command *command);
+void model_apply(struct key_situation *situation, const struct ordered_command *command);
 /* Whether the command changes nothing, and fits the situation as it is. */
 bool model_only_reads(const struct key_situation *situation, const struct ordered_command *command);
 /* Appends what the command can lead to, after whatever expiry and writes in doubt it needs. */
