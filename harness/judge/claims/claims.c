@@ -37,7 +37,6 @@ void claims_destroy(struct claims *claims) {
         LIST_DEINIT(&claims->nodes[i].adoptions);
         LIST_DEINIT(&claims->nodes[i].map_records);
         memory_release(claims->nodes[i].sessions_begun);
-        memory_release(claims->nodes[i].silent_damages);
         evidence_deinit(&claims->nodes[i].evidence, claims->ledger->partition_count);
     }
     memory_release(claims->nodes);

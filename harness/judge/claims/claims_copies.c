@@ -127,17 +127,6 @@ static void store_copy(struct claims *claims, const struct stored *stored) {
         ledger_write_off(ledger, stored->key, now.nanoseconds);
 }
 
-static void note_overwrite(struct claims *claims, const struct stored *stored) {
-    struct silent_damage *damages = claims->nodes[stored->node].silent_damages;
-    if (damages == NULL || stored->target != AS_DATA || !damages[stored->key].is_present)
-        return;
-    damages[stored->key].is_present = false;
-    if (claims->is_reading)
-        damages[stored->key].regained_at = claims_now(claims);
-    if (copy_is_doubtful(ledger_copy(claims->ledger, stored->key, stored->node, AS_DATA)))
-        damages[stored->key].overwritten_at = claims_now(claims);
-}
-
 /* Sets key and target. False when the entry is no copy of a key that clients use. */
 static bool find_copy(const struct claims *claims, const struct entry_key *entry,
                       struct stored *stored) {
@@ -164,7 +153,9 @@ void claims_entry(struct claims *claims, uint32_t node, struct bytes name, struc
         return;
     stored.digest = hash64(value);
     claims->ledger->keys[stored.key].was_transferred |= stored.target == node;
-    note_overwrite(claims, &stored);
+    if (stored.target == AS_DATA &&
+        copy_is_doubtful(ledger_copy(claims->ledger, stored.key, node, AS_DATA)))
+        ledger_end_hiding(claims->ledger, stored.key, node, claims_now(claims));
     if (value.size == 0)
         remove_copy(claims, &stored);
     else if (object_decode(value, &claims->object))
@@ -232,15 +223,12 @@ void claims_begin_damage(struct claims *claims, uint32_t node) {
 void claims_doubt_range(struct claims *claims, uint32_t node, struct bytes from, struct bytes to,
                         bool is_silent) {
     struct ledger *ledger = claims->ledger;
-    struct claimant *claimant = &claims->nodes[node];
-    if (claimant->silent_damages == NULL)
-        claimant->silent_damages =
-            memory_allocate_zeroed(claims->history->key_count, sizeof *claimant->silent_damages);
     for (uint32_t key = 0; key < claims->history->key_count; key++) {
         const struct ledger_key *record = &ledger->keys[key];
         if (record->newest != NULL && claims_is_in_range(claims, key, AS_DATA, from, to)) {
             doubt(claims, key, node, AS_DATA);
-            claimant->silent_damages[key].is_present = is_silent;
+            if (!is_silent)
+                ledger_end_hiding(ledger, key, node, 0);
             if (!is_silent && !claims->is_reading)
                 evidence_note_damage(claims, node, record->partition);
         }
@@ -292,6 +280,7 @@ void claims_begin_reading(struct claims *claims, uint32_t node) {
         claims_note_replaced(claims, node);
     ledger_remember(ledger, node);
     for (uint32_t key = 0; key < claims->history->key_count; key++) {
+        ledger_end_hiding(ledger, key, node, claims_now(claims));
         for (uint32_t i = 0; i < ledger->keys[key].copies.count; i++) {
             struct copy *copy = &ledger->keys[key].copies.items[i];
             copy->is_unread = copy->node == node;

@@ -35,13 +35,6 @@ struct suspects {
     uint64_t change; /* the ledger's change_count when the keys were found */
 };
 
-/* Damage to a node's copy of one key that its store has not reported. */
-struct silent_damage {
-    bool is_present;
-    uint64_t overwritten_at; /* 0: never */
-    uint64_t regained_at;    /* when the disk was last read and had the key again; 0: never */
-};
-
 struct claimant {
     uint64_t started_at;
     struct timestamp promised;
@@ -49,7 +42,6 @@ struct claimant {
     LIST_OF(struct adoption) adoptions; /* by this process */
     LIST_OF(struct map_record) map_records;
     struct suspects (*suspects)[SUSPICIONS]; /* by partition; null: none were sought */
-    struct silent_damage *silent_damages;    /* by key; null: there was no damage */
     struct evidence evidence;
 };
 

@@ -34,31 +34,20 @@ static void report_session(struct claims *claims, uint32_t node, const struct co
     claims_fail(claims, ORACLE_COMPARED);
 }
 
-/* Trees hide a silent loss (docs/disks.md). A write of the key makes them differ, but this session
- * may have compared them before. The next one must bring what was lost. */
-static bool was_loss_hidden(const struct claimant *claimant, uint32_t peer, uint32_t key) {
-    return claimant->silent_damages != NULL &&
-           claimant->silent_damages[key].overwritten_at > claimant->sessions_begun[peer];
-}
-
-/* A peer cannot give what it has lost silently, even if a restart brings that back from its log
- * before the session ends. */
-static bool has_regained(const struct claimant *peer, uint32_t key, uint64_t session_begun) {
-    return peer->silent_damages != NULL && peer->silent_damages[key].regained_at > session_begun;
-}
-
+/* Trees hide a silent loss (docs/disks.md), so a session can neither fetch nor give that version.
+ * The first session that begins after they have changed must bring it. */
 static void check_compared(struct claims *claims, uint32_t node, uint32_t peer, uint32_t key,
                            uint32_t tree) {
-    if (was_loss_hidden(&claims->nodes[node], peer, key) ||
-        has_regained(&claims->nodes[peer], key, claims->nodes[node].sessions_begun[peer]))
-        return;
+    uint64_t begun = claims->nodes[node].sessions_begun[peer];
     const struct copy *own = ledger_copy(claims->ledger, key, node, AS_DATA);
     const struct copy *theirs = ledger_copy(claims->ledger, key, peer, AS_DATA);
     for (uint32_t i = 0; theirs != NULL && !theirs->is_doubtful && i < theirs->siblings.count;
          i++) {
         const struct held_sibling *sibling = &theirs->siblings.items[i];
         struct roles roles;
-        if (sibling->since < claims->nodes[node].sessions_begun[peer] && copy_lacks(own, sibling) &&
+        if (sibling->since < begun && copy_lacks(own, sibling) &&
+            !ledger_was_hidden(claims->ledger, sibling->version, node, begun) &&
+            !ledger_was_hidden(claims->ledger, sibling->version, peer, begun) &&
             !claims_may_be_collected(claims, theirs, sibling) &&
             claims_roles(claims, node, key, &roles) && roles.standing.tree == tree &&
             node_set_has(roles.owners, node) && node_set_has(roles.owners, peer))

@@ -65,6 +65,7 @@ void ledger_destroy(struct ledger *ledger) {
         LIST_DEINIT(&key->open);
         LIST_DEINIT(&key->changes);
         LIST_DEINIT(&key->unrepaired);
+        LIST_DEINIT(&key->hidden);
         LIST_DEINIT(&key->collected);
         LIST_DEINIT(&key->under_way);
     }

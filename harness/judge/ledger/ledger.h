@@ -136,10 +136,13 @@ struct lost_copy {
     uint32_t node, target;
     enum loss_kind kind;
     uint64_t at;
-    struct span lacked;   /* by the node, or by the target of its hint; UINT64_MAX: still */
-    uint32_t machines;    /* that served at the time of the loss */
-    uint32_t replicas;    /* The key had so many then, without those that were given up. */
-    bool is_irreparable;  /* No replica had the change, so no comparison can make up for it. */
+    /* Until the node next stores the key or starts, its trees still show the change. UINT64_MAX:
+     * they do so now. 0: they never did, or its store has reported damage there. */
+    uint64_t hidden_until;
+    struct span lacked;        /* by the node, or by the target of its hint; UINT64_MAX: still */
+    uint32_t machines;         /* that served at the time of the loss */
+    uint32_t replicas;         /* The key had so many then, without those that were given up. */
+    bool is_irreparable;       /* No replica had the change, so no comparison can make up for it. */
     struct lost_copy *earlier; /* of the same write */
 };
 
@@ -185,7 +188,8 @@ struct ledger_key {
     LIST_OF(struct copy) copies;
     LIST_OF(struct change) changes;
     LIST_OF(struct lost_copy *) unrepaired;
-    uint64_t lacking; /* a filter of the nodes in that list: see bit_of() */
+    LIST_OF(struct lost_copy *) hidden; /* at some time, by their nodes' trees */
+    uint64_t lacking;                   /* a filter of the nodes in that list: see bit_of() */
     struct span lacked; /* from the first loss of a command's change to the last repair */
     uint64_t buried_at; /* when its last tombstone was minted */
     uint64_t astray_at; /* when a node last took a write for former replicas */
@@ -284,7 +288,7 @@ bool ledger_is_current(const struct ledger *ledger, const struct version *versio
 /* --- ledger_losses.c */
 
 void ledger_note_arrival(struct ledger *ledger, uint32_t id, uint32_t node, uint64_t now);
-/* Enters a loss whose fields up to `at` are set. */
+/* Enters a loss whose fields up to `hidden_until` are set. */
 struct lost_copy *ledger_add_loss(struct ledger *ledger, uint32_t key, struct lost_copy loss);
 /* A new version, or with `effect` an update to it. */
 void ledger_note_change(struct ledger *ledger, struct version *version,
@@ -305,5 +309,10 @@ void ledger_write_off(struct ledger *ledger, uint32_t key, uint64_t now);
 void ledger_remember(struct ledger *ledger, uint32_t node);
 const struct remembered *ledger_find_losses(struct ledger *ledger, uint32_t node,
                                             const struct loss_cause *cause, uint64_t now);
+/* Sets `hidden_until` of the losses that the node's trees hide now. */
+void ledger_end_hiding(struct ledger *ledger, uint32_t key, uint32_t node, uint64_t until);
+/* Whether the node's trees have hidden its loss of the version at any time after `since`. */
+bool ledger_was_hidden(const struct ledger *ledger, const struct version *version, uint32_t node,
+                       uint64_t since);
 
 #endif

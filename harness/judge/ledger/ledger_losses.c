@@ -406,6 +406,12 @@ static void note_loss(struct ledger *ledger, uint32_t node, const struct remembe
     /* NOLINTNEXTLINE(bugprone-sizeof-expression): the items are pointers. */
     *LIST_ADD(&key->unrepaired) = loss;
     key->lacking |= bit_of(lacking_node(loss));
+    const struct copy *copy = ledger_copy(ledger, was->key, node, was->target);
+    if (kind != LOSS_SILENT || is_hint || copy == NULL || !copy->is_doubtful)
+        return;
+    loss->hidden_until = UINT64_MAX;
+    /* NOLINTNEXTLINE(bugprone-sizeof-expression): the items are pointers. */
+    *LIST_ADD(&key->hidden) = loss;
 }
 
 const struct remembered *ledger_find_losses(struct ledger *ledger, uint32_t node,
@@ -433,6 +439,29 @@ const struct remembered *ledger_find_losses(struct ledger *ledger, uint32_t node
         }
     }
     return unexplained;
+}
+
+/* --- losses that their node may not know of --------------------------------------------------- */
+
+void ledger_end_hiding(struct ledger *ledger, uint32_t number, uint32_t node, uint64_t until) {
+    const struct ledger_key *key = &ledger->keys[number];
+    for (uint32_t i = 0; i < key->hidden.count; i++) {
+        struct lost_copy *loss = key->hidden.items[i];
+        if (loss->node == node && loss->hidden_until == UINT64_MAX)
+            loss->hidden_until = until;
+    }
+}
+
+bool ledger_was_hidden(const struct ledger *ledger, const struct version *version, uint32_t node,
+                       uint64_t since) {
+    const struct ledger_key *key = &ledger->keys[version->key];
+    for (uint32_t i = 0; i < key->hidden.count; i++) {
+        const struct lost_copy *loss = key->hidden.items[i];
+        if (loss->node == node && loss->hidden_until > since &&
+            key->changes.items[loss->change].version == version)
+            return true;
+    }
+    return false;
 }
 
 /* --- a node is given up ----------------------------------------------------------------------- */

@@ -1,8 +1,8 @@
 # n2 silently loses a key before n3 fetches it, and gets it back from its log before n3's session
 # ends. n2 has not held the key all the time, so n3 does not owe it.
 # proof: harness/judge/claims/claims_sync.c
-# - regained_at > session_begun;
-# + regained_at > session_begun && false;
+# - !ledger_was_hidden(claims->ledger, sibling->version, peer, begun) &&
+# +
 name: peer_regains_a_key_during_a_session
 seed_offset: 902109
 duration: 11200ms

@@ -292,14 +292,23 @@ static void overwrite_damage_in_a_session(bool is_silent) {
 
 static void a_silent_loss_is_due_in_the_session_after_its_overwrite(void **state) {
     (void)state;
+    hold(N1, 2);
     overwrite_damage_in_a_session(true);
     holds_so_far();
     compare(N1, N2);
     is_refuted(ORACLE_COMPARED, "n1 has compared partition 0 with n2");
 }
 
+static void a_silent_loss_excuses_no_version_that_the_node_never_had(void **state) {
+    (void)state;
+    hold(N1, 1);
+    overwrite_damage_in_a_session(true);
+    is_refuted(ORACLE_COMPARED, "n1 has compared partition 0 with n2");
+}
+
 static void a_reported_loss_is_due_in_the_session_of_its_overwrite(void **state) {
     (void)state;
+    hold(N1, 2);
     overwrite_damage_in_a_session(false);
     is_refuted(ORACLE_COMPARED, "n1 has compared partition 0 with n2");
 }
@@ -779,6 +788,7 @@ int main(void) {
         CLAIM(a_quarantine_ends_only_when_the_repair_is_synced),
         CLAIM(damage_excuses_a_copy_only_until_it_is_stored_again),
         CLAIM(a_silent_loss_is_due_in_the_session_after_its_overwrite),
+        CLAIM(a_silent_loss_excuses_no_version_that_the_node_never_had),
         CLAIM(a_reported_loss_is_due_in_the_session_of_its_overwrite),
         CLAIM(a_copy_that_returns_after_damage_counts_from_then_on),
         CLAIM(damage_to_other_keys_excuses_nothing),
