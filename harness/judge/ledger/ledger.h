@@ -136,13 +136,15 @@ struct lost_copy {
     uint32_t node, target;
     enum loss_kind kind;
     uint64_t at;
+    uint64_t since; /* The node had held the change since then; UINT64_MAX: not known. */
     /* Until the node next stores the key or starts, its trees still show the change. UINT64_MAX:
      * they do so now. 0: they never did, or its store has reported damage there. */
     uint64_t hidden_until;
-    struct span lacked;        /* by the node, or by the target of its hint; UINT64_MAX: still */
-    uint32_t machines;         /* that served at the time of the loss */
-    uint32_t replicas;         /* The key had so many then, without those that were given up. */
-    bool is_irreparable;       /* No replica had the change, so no comparison can make up for it. */
+    struct span lacked;  /* by the node, or by the target of its hint; UINT64_MAX: still */
+    uint32_t machines;   /* that served at the time of the loss */
+    uint32_t replicas;   /* The key had so many then, without those that were given up. */
+    bool is_irreparable; /* No replica had the change, so no comparison can make up for it. */
+    bool lacks_receipt;  /* A fault may have taken the proof of it before a start had noted it. */
     struct lost_copy *earlier; /* of the same write */
 };
 
@@ -162,6 +164,7 @@ struct remembered {
     uint32_t key, change, target;
     uint64_t sequence; /* the node had the change after this write of the store, at the latest */
     uint64_t copy_sequence; /* of the copy's last write */
+    uint64_t since;         /* as in struct lost_copy */
     bool is_held;           /* as a sibling */
 };
 
@@ -314,5 +317,7 @@ void ledger_end_hiding(struct ledger *ledger, uint32_t key, uint32_t node, uint6
 /* Whether the node's trees have hidden its loss of the version at any time after `since`. */
 bool ledger_was_hidden(const struct ledger *ledger, const struct version *version, uint32_t node,
                        uint64_t since);
+/* A fault has hit the node during a start: sets `lacks_receipt` of its losses. */
+void ledger_review_receipts(struct ledger *ledger, uint32_t node);
 
 #endif

@@ -307,6 +307,7 @@ static void remember_copy(struct ledger *ledger, uint32_t number, uint32_t node,
                                 .target = target,
                                 .sequence = held != NULL ? held->sequence : sequence,
                                 .copy_sequence = sequence,
+                                .since = held != NULL ? held->since : UINT64_MAX,
                                 .is_held = held != NULL};
     }
 }
@@ -339,7 +340,9 @@ static enum loss_kind kind_of(const struct ledger *ledger, uint32_t node,
                    : LOSS_REPLACED;
     if (copy != NULL && copy->is_doubtful)
         return cause->doubts_silently ? LOSS_SILENT : LOSS_QUARANTINED;
-    if (fate->may_lose_silently || (fate->may_drop_unsynced && sequence > store->durable))
+    if ((fate->may_lose_silently &&
+         truth_may_lack_receipt(ledger->history, node, keeps_dot ? UINT64_MAX : was->since)) ||
+        (fate->may_drop_unsynced && sequence > store->durable))
         return LOSS_SILENT;
     if (fate->has_lost_power && sequence > store->durable)
         return store->syncs_always || fate->was_shut_down ? LOSS_UNCOUNTED : LOSS_UNSYNCED;
@@ -402,7 +405,8 @@ static void note_loss(struct ledger *ledger, uint32_t node, const struct remembe
                                                                 .node = node,
                                                                 .target = was->target,
                                                                 .kind = kind,
-                                                                .at = now});
+                                                                .at = now,
+                                                                .since = was->since});
     /* NOLINTNEXTLINE(bugprone-sizeof-expression): the items are pointers. */
     *LIST_ADD(&key->unrepaired) = loss;
     key->lacking |= bit_of(lacking_node(loss));
@@ -464,6 +468,17 @@ bool ledger_was_hidden(const struct ledger *ledger, const struct version *versio
     return false;
 }
 
+void ledger_review_receipts(struct ledger *ledger, uint32_t node) {
+    for (uint32_t number = 0; number < ledger->history->key_count; number++) {
+        const struct ledger_key *key = &ledger->keys[number];
+        for (uint32_t i = 0; i < key->unrepaired.count; i++) {
+            struct lost_copy *loss = key->unrepaired.items[i];
+            if (loss->node == node && truth_may_lack_receipt(ledger->history, node, loss->since))
+                loss->lacks_receipt = true;
+        }
+    }
+}
+
 /* --- a node is given up ----------------------------------------------------------------------- */
 
 static void write_off_copy(struct ledger *ledger, uint32_t number, const struct copy *copy,
@@ -476,6 +491,7 @@ static void write_off_copy(struct ledger *ledger, uint32_t number, const struct 
         struct remembered was = {.key = number,
                                  .change = i,
                                  .target = copy->target,
+                                 .since = UINT64_MAX,
                                  .is_held = copy_sibling(copy, change->version) != NULL};
         note_loss(ledger, copy->node, &was, LOSS_REPLACED, now);
         if (copy->target == AS_DATA)

@@ -199,7 +199,7 @@ uint64_t truth_loss_to_report(const struct history *history, uint32_t id) {
         return 0;
     for (const struct lost_copy *lost = write->last_loss; lost != NULL; lost = lost->earlier) {
         if (spans_overlap(lost->lacked, (struct span){write->gone.from, write->gone.from}) &&
-            !loss_is_of_hint(lost) &&
+            !loss_is_of_hint(lost) && !lost->lacks_receipt &&
             (lost->kind == LOSS_REPLACED || lost->kind == LOSS_QUARANTINED)) {
             node_set_add(&aware, lost->node);
             first = min_u64(first, lost->at);

@@ -18,6 +18,8 @@
 enum { MILLION = 1000000 };
 /* A sync, or a write to the log, takes no longer than this. */
 static const uint64_t DISK_TIME = (uint64_t)1000 * MILLION;
+/* A receipt is synced so long after the log (docs/formats/log.md). */
+static const uint64_t RECEIPT_DELAY = (uint64_t)1000 * MILLION;
 
 struct pause {
     struct span span;
@@ -35,11 +37,13 @@ struct disk {
     struct disk_fate fate;
     LIST_OF(uint64_t) losses; /* of data, synced or not */
     LIST_OF(struct pause) pauses;
-    uint64_t data_lost_at, replaced_at;
+    uint64_t data_lost_at, replaced_at, power_lost_at;
     uint64_t slow_sync, slow_until; /* how long a fault lets syncs take, and when the last ends */
     bool does_harm, fails_writes;   /* by its settings */
     bool is_harmed, was_ever_harmed;
-    bool has_spoilt_log; /* Only its receipt shows that, which a loss of power may set back. */
+    /* Until its node serves, only the receipt shows that, which a loss of power may set back. */
+    bool has_spoilt_log;
+    bool may_have_bad_receipt; /* It has had damage outside its tables, or is an old copy. */
     bool is_old_copy;
     /* Of an old copy: the node has run on another directory since; members could note that. */
     bool is_volume, is_noted;
@@ -109,6 +113,7 @@ static void replace(struct history *history, uint32_t node, bool is_old_copy, ui
     disk->fate.is_replaced = true;
     disk->fate.spares = 0;
     disk->is_old_copy = is_old_copy;
+    disk->may_have_bad_receipt |= is_old_copy;
     disk->has_gone_back = disk->starts_unaware = false;
     disk->was_empty |= !is_old_copy;
     disk->has_sound_floor = false;
@@ -123,6 +128,7 @@ void truth_note_power_loss(struct history *history, uint32_t node, bool was_shut
     disk->fate.was_shut_down =
         was_shut_down && (!disk->fate.has_lost_power || disk->fate.was_shut_down);
     disk->fate.has_lost_power = true;
+    disk->power_lost_at = now;
     truth_note_unsettled(history, node, now);
     disk->fate.may_lose_silently |= disk->has_spoilt_log;
     disk->has_spoilt_log = false;
@@ -242,6 +248,7 @@ void truth_note_accident(struct history *history, uint32_t node, bool is_in_tabl
     note_data_lost(history, disk, now);
     disk->is_harmed = disk->was_ever_harmed = true;
     disk->fate.may_lose_silently |= !is_in_table;
+    disk->may_have_bad_receipt |= !is_in_table;
     /* Nobody sees when a real node next reads its log. */
     if (!is_in_table && history->truth.is_real)
         truth_consensus_note_silent_loss(history, node, now);
@@ -367,6 +374,18 @@ bool truth_may_be_unsynced(const struct history *history, uint32_t node, uint64_
                unsynced_for(history, node, since);
 }
 
+/* Damage may take the whole receipt, and a loss of power only what was not yet synced. The receipt
+ * waits for the sync of the log, for its delay, and for its own sync. */
+bool truth_may_lack_receipt(const struct history *history, uint32_t node, uint64_t since) {
+    const struct disk *disk = disk_of(history, node);
+    struct span span = {since, disk->power_lost_at};
+    if (disk->may_have_bad_receipt || history->refused_until[node] != 0 || span.until <= since)
+        return true;
+    uint64_t running = span.until - since - stood_still(disk, span);
+    uint64_t delay = RECEIPT_DELAY + (disk->slow_until <= since ? 0 : 2 * disk->slow_sync);
+    return running <= delay || running - delay <= unsynced_for(history, node, since);
+}
+
 bool history_is_on_disk(const struct history *history, uint32_t node, uint64_t since, uint64_t at) {
     return at - since >= unsynced_for(history, node, since) &&
            history->refused_until[node] <= since && truth_data_lost_at(history, node) < since;
@@ -490,6 +509,7 @@ bool truth_is_astray(const struct history *history, uint32_t node) {
 
 void truth_note_serving(struct history *history, uint32_t node, uint64_t map) {
     struct disk *disk = disk_of(history, node);
+    disk->has_spoilt_log = false;
     disk->has_served_astray |= map < disk->lost_map && (disk->is_old_copy || !disk->lacks_past);
 }
 

@@ -70,6 +70,8 @@ void truth_note_disk_settings(struct history *history, uint32_t node,
 void truth_note_accident(struct history *history, uint32_t node, bool is_in_table, uint64_t now);
 /* The log has lost its end. `has_receipt`: no fault has kept the node from noting each sync. */
 void truth_note_spoilt_log(struct history *history, uint32_t node, bool has_receipt, uint64_t now);
+/* Whether a fault may have left the node's receipt without a record that it has had since then. */
+bool truth_may_lack_receipt(const struct history *history, uint32_t node, uint64_t since);
 const struct disk_fate *truth_fate_of(const struct history *history, uint32_t node);
 /* The ledger has read the disk. */
 void truth_note_disk_read(struct history *history, uint32_t node);

@@ -9,7 +9,6 @@ struct reporter {
     uint64_t able_since;      /* The node first knew its cluster's version then. 0: never. */
     uint64_t disk_able_since; /* The same for its present disk. */
     uint64_t accepted_at;
-    uint64_t unaware_at; /* The node last recovered from a disk that may have hidden a loss then. */
     uint64_t noted_since; /* As `able_since`, but no loss of power takes this back. */
     uint64_t compared_at; /* It first compared with all members then, on its present disk. */
 };
@@ -78,10 +77,6 @@ void truth_note_acceptance(struct history *history, uint32_t node, uint64_t now)
     truth_consensus_note_acceptance(history, node, now);
 }
 
-void truth_note_silent_recovery(struct history *history, uint32_t node, uint64_t now) {
-    reporter_of(history, node)->unaware_at = now;
-}
-
 /* The members need time to meet, and to sync what they have learnt. */
 static bool has_settled(uint64_t since, uint64_t at) {
     return since != 0 && since + duration_of_milliseconds(500).nanoseconds <= at;
@@ -139,7 +134,7 @@ bool truth_must_report(const struct history *history, struct node_set replicas, 
         const struct reporter *reporter = reporter_of(history, node);
         may_found_anew |= reporter->disk_able_since == 0;
         if (!can_report(history, node, since) || reporter->accepted_at >= since ||
-            reporter->unaware_at >= since || node_set_has(history->truth.destroyed, node))
+            node_set_has(history->truth.destroyed, node))
             return false;
     }
     return (node_set_is_empty(truth_emptied(history, replicas)) && !may_found_anew) ||

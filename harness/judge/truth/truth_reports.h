@@ -38,9 +38,6 @@ struct node_set truth_blank(const struct history *history);
 /* The operator has accepted the node's losses, or has started it from older data that no
  * member can tell from the present. */
 void truth_note_acceptance(struct history *history, uint32_t node, uint64_t now);
-/* Damage or a loss of power during the node's recovery may have taken the receipt that would show
- * an earlier loss. */
-void truth_note_silent_recovery(struct history *history, uint32_t node, uint64_t now);
 
 /* Whether these replicas must still report what they have lost together since that time. */
 bool truth_must_report(const struct history *history, struct node_set replicas, uint64_t since);

@@ -7,7 +7,6 @@
 #include "harness/judge/oracles/oracle_repair.h"
 #include "harness/judge/oracles/oracle_updates.h"
 #include "harness/judge/truth/truth_consensus.h"
-#include "harness/judge/truth/truth_reports.h"
 #include "harness/judge/truth/uptime.h"
 #include "harness/run/cluster/survey.h"
 #include "harness/run/watch/run_claims.h"
@@ -60,7 +59,7 @@ void run_read_disk(struct run *run, uint32_t host) {
     /* The power has failed before the former start could record what the page cache showed. */
     const struct disk_fate *fate = truth_fate_of(run->history, host);
     if (!run->disks[host].has_served && fate->has_lost_power && fate->may_lose_silently)
-        truth_note_silent_recovery(run->history, host, world_now(run->world).nanoseconds);
+        ledger_review_receipts(run->history->ledger, host);
     claims_begin_reading(claims, host);
     if (run->nodes[host].steps > 0)
         survey_disk(run, host, claims, note_found);
@@ -153,7 +152,7 @@ static void note_damage(struct run *run, uint32_t host) {
     if (may_be_silent) {
         claims_damaged(claims, host, (struct bytes){0}, (struct bytes){0}, true);
         truth_consensus_note_silent_loss(run->history, host, world_now(run->world).nanoseconds);
-        truth_note_silent_recovery(run->history, host, world_now(run->world).nanoseconds);
+        ledger_review_receipts(run->history->ledger, host);
     }
     note_quarantine(run, claims, host);
 }

@@ -1,7 +1,7 @@
 # Both logs are gone, and n1's receipt rots while n1 starts. So n1 cannot know of its loss, just as
 # if the receipt had been damaged before the start, and no report is due.
-# proof: harness/judge/truth/truth_reports.c
-# - reporter->unaware_at >= since ||
+# proof: harness/judge/truth/truth_copies.c
+# - !lost->lacks_receipt &&
 # +
 name: receipt_rots_during_the_start
 duration: 570200us
