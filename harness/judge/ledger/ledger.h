@@ -290,9 +290,6 @@ bool ledger_is_current(const struct ledger *ledger, const struct version *versio
 
 /* --- ledger_losses.c */
 
-void ledger_note_arrival(struct ledger *ledger, uint32_t id, uint32_t node, uint64_t now);
-/* Enters a loss whose fields up to `hidden_until` are set. */
-struct lost_copy *ledger_add_loss(struct ledger *ledger, uint32_t key, struct lost_copy loss);
 /* A new version, or with `effect` an update to it. */
 void ledger_note_change(struct ledger *ledger, struct version *version,
                         const struct effect_record *effect);
@@ -312,6 +309,12 @@ void ledger_write_off(struct ledger *ledger, uint32_t key, uint64_t now);
 void ledger_remember(struct ledger *ledger, uint32_t node);
 const struct remembered *ledger_find_losses(struct ledger *ledger, uint32_t node,
                                             const struct loss_cause *cause, uint64_t now);
+
+/* --- ledger_writes.c */
+
+void ledger_note_arrival(struct ledger *ledger, uint32_t id, uint32_t node, uint64_t now);
+/* Enters a loss whose fields up to `hidden_until` are set. */
+struct lost_copy *ledger_add_loss(struct ledger *ledger, uint32_t key, struct lost_copy loss);
 /* Sets `hidden_until` of the losses that the node's trees hide now. */
 void ledger_end_hiding(struct ledger *ledger, uint32_t key, uint32_t node, uint64_t until);
 /* Whether the node's trees have hidden its loss of the version at any time after `since`. */

@@ -82,13 +82,6 @@ void ledger_note_change(struct ledger *ledger, struct version *version,
     add_change(ledger, change);
 }
 
-void ledger_note_arrival(struct ledger *ledger, uint32_t id, uint32_t node, uint64_t now) {
-    struct write_record *write = &ledger->history->writes[id];
-    struct arrival *arrival = arena_allocate(&ledger->memory, sizeof *arrival);
-    *arrival = (struct arrival){node, now, write->last_arrival};
-    write->last_arrival = arrival;
-}
-
 /* A context covers the tombstones beside its client's write, but not what they have deleted. So a
  * copy can have the dot of a delete without its effect. A value that the copy hides does not count:
  * one that was minted twice can stay beside its tombstone. */
@@ -354,40 +347,6 @@ static bool awaits_sync(const struct ledger *ledger, uint32_t key, uint32_t node
     return copy != NULL && copy->sequence > ledger->nodes[node].durable;
 }
 
-/* A crash may take a repair back before it is synced. Returns the loss that was repaired, if any. */
-static const struct lost_copy *loss_undone(const struct history *history,
-                                           const struct lost_copy *loss) {
-    const struct lost_copy *last = history->writes[loss->write].last_loss;
-    while (last != NULL && last->node != loss->node)
-        last = last->earlier;
-    if (last == NULL || (loss->kind != LOSS_UNSYNCED && loss->kind != LOSS_UNCOUNTED) ||
-        loss_is_of_hint(loss) || loss_is_of_hint(last) || last->kind == LOSS_UNCOUNTED ||
-        last->lacked.until == UINT64_MAX ||
-        !truth_may_be_unsynced(history, loss->node, last->lacked.until, loss->at))
-        return NULL;
-    return last;
-}
-
-struct lost_copy *ledger_add_loss(struct ledger *ledger, uint32_t number, struct lost_copy loss) {
-    struct history *history = ledger->history;
-    struct ledger_key *key = &ledger->keys[number];
-    const struct lost_copy *undone = loss_undone(history, &loss);
-    loss.machines = history->serving_machines;
-    loss.replicas = node_set_count(
-        node_set_minus(truth_replicas(history, number).was, truth_given_up(history)));
-    struct lost_copy *added = arena_allocate(&ledger->memory, sizeof *added);
-    *added = undone != NULL ? *undone : loss;
-    added->change = loss.change;
-    added->lacked = (struct span){loss.at, UINT64_MAX};
-    if (loss.write == 0)
-        return added;
-    added->earlier = history->writes[loss.write].last_loss;
-    history->writes[loss.write].last_loss = added;
-    key->lacked = (struct span){key->has_lost ? key->lacked.from : loss.at, UINT64_MAX};
-    key->has_lost = true;
-    return added;
-}
-
 /* A hint stands for its replica, so its loss matters until that one has synced the change. */
 static void note_loss(struct ledger *ledger, uint32_t node, const struct remembered *was,
                       enum loss_kind kind, uint64_t now) {
@@ -443,40 +402,6 @@ const struct remembered *ledger_find_losses(struct ledger *ledger, uint32_t node
         }
     }
     return unexplained;
-}
-
-/* --- losses that their node may not know of --------------------------------------------------- */
-
-void ledger_end_hiding(struct ledger *ledger, uint32_t number, uint32_t node, uint64_t until) {
-    const struct ledger_key *key = &ledger->keys[number];
-    for (uint32_t i = 0; i < key->hidden.count; i++) {
-        struct lost_copy *loss = key->hidden.items[i];
-        if (loss->node == node && loss->hidden_until == UINT64_MAX)
-            loss->hidden_until = until;
-    }
-}
-
-bool ledger_was_hidden(const struct ledger *ledger, const struct version *version, uint32_t node,
-                       uint64_t since) {
-    const struct ledger_key *key = &ledger->keys[version->key];
-    for (uint32_t i = 0; i < key->hidden.count; i++) {
-        const struct lost_copy *loss = key->hidden.items[i];
-        if (loss->node == node && loss->hidden_until > since &&
-            key->changes.items[loss->change].version == version)
-            return true;
-    }
-    return false;
-}
-
-void ledger_review_receipts(struct ledger *ledger, uint32_t node) {
-    for (uint32_t number = 0; number < ledger->history->key_count; number++) {
-        const struct ledger_key *key = &ledger->keys[number];
-        for (uint32_t i = 0; i < key->unrepaired.count; i++) {
-            struct lost_copy *loss = key->unrepaired.items[i];
-            if (loss->node == node && truth_may_lack_receipt(ledger->history, node, loss->since))
-                loss->lacks_receipt = true;
-        }
-    }
 }
 
 /* --- a node is given up ----------------------------------------------------------------------- */

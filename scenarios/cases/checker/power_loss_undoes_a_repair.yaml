@@ -1,5 +1,5 @@
 # An old disk is told so, takes a newer write of the key, and loses both with the power.
-# proof: harness/judge/ledger/ledger_losses.c
+# proof: harness/judge/ledger/ledger_writes.c
 # - loss_undone(history, &loss)
 # + NULL
 name: power_loss_undoes_a_repair
