@@ -35,13 +35,6 @@ struct suspects {
     uint64_t change; /* the ledger's change_count when the keys were found */
 };
 
-/* Damage to a node's copy of one key that its store has not reported. */
-struct silent_damage {
-    bool is_present;
-    uint64_t overwritten_at; /* 0: never */
-    uint64_t regained_at;    /* when the disk was last read and had the key again; 0: never */
-};
-
 struct claimant {
     uint64_t started_at;
     struct timestamp promised;
@@ -49,14 +42,13 @@ struct claimant {
     LIST_OF(struct adoption) adoptions; /* by this process */
     LIST_OF(struct map_record) map_records;
     struct suspects (*suspects)[SUSPICIONS]; /* by partition; null: none were sought */
-    struct silent_damage *silent_damages;    /* by key; null: there was no damage */
     struct evidence evidence;
 };
 
 struct claims {
     struct history *history;
     struct beliefs beliefs;
-    struct ledger ledger;
+    struct ledger *ledger; /* the history's */
     struct claimant *nodes;
     struct timestamp most_promised; /* by any node so far */
     struct timestamp most_minted;   /* likewise */
@@ -87,12 +79,12 @@ static inline bool claims_has_new_map(const struct claims *claims, uint32_t node
 /* Whether some node has claimed to know this time in the key's partition. */
 static inline bool claims_is_known(const struct claims *claims, uint32_t key, struct timestamp at) {
     return !timestamp_is_later(
-        at, claims->most_known[ledger_named_key(&claims->ledger, key)->partition]);
+        at, claims->most_known[ledger_named_key(claims->ledger, key)->partition]);
 }
 
 /* Whether some node's watermark has passed the version. */
 static inline bool claims_is_passed(const struct claims *claims, const struct version *version) {
-    uint32_t partition = claims->ledger.keys[version->key].partition;
+    uint32_t partition = claims->ledger->keys[version->key].partition;
     return !timestamp_is_later(version->at, claims->most_watermark[partition]);
 }
 
