@@ -201,6 +201,8 @@ static bool has_work_left(const struct node *node) {
 
 static void look_at_losses(struct node *node) {
     losses_look(node);
+    if (replica_loss(node)->withholds_report)
+        schedule(node, duration_between(node->now, replica_loss(node)->reports_from));
     if (replica_holes(node)->count > 0 || replica_loss(node)->lacks_unsynced)
         kick_exchanges(node);
 }
@@ -211,9 +213,7 @@ enum healing_find healing_look(struct node *node) {
         healing->awaits_members = false;
         schedule(node, (struct duration){0});
     }
-    const struct loss_state *loss = replica_loss(node);
-    if (loss->has_news ||
-        (loss->withholds_report && instant_reached(node->now, loss->reports_from))) {
+    if (replica_loss(node)->has_news) {
         look_at_losses(node);
         if (has_work_left(node))
             schedule(node, (struct duration){0});
