@@ -13,8 +13,12 @@
  *     offline/    reading a store on which no node runs
  *     log/        log lines, as text or JSON
  *     tls/        certificates, and TLS as a transform of bytes
- *     client/     connections to running nodes, their replies, and their cluster map
- *     plan/       what a cluster map means: which partitions would move, and how many bytes
+ *     procedures/ what operators do to a cluster, as state machines that the simulator runs too:
+ *         core/       the machine, its connections, replies, INFO and the cluster map
+ *         view/       one picture of a cluster, from what all its nodes say
+ *         change/     plans, commits, forced maps and acceptances of losses
+ *     plan/       what a cluster map would move. It lies between core/ and view/
+ *     client/     sockets to running nodes, and the driver that runs a procedure on them
  *     daemon/     one node, `dunlin serve`. Below it, in this order:
  *         system/     descriptors, listening sockets, name lookups, systemd
  *         config/     the node's file and flags: read, checked, compared

@@ -8,28 +8,10 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { CONNECT_SECONDS = 3, HANDSHAKE_SECONDS = 30 };
+enum { HANDSHAKE_SECONDS = 30 };
 
-void client_close(struct client *client) {
-    if (client->connection != NULL)
-        redisFree(client->connection);
-    client->connection = NULL;
-}
-
-/* Closes the connection, and returns false. */
-__attribute__((format(printf, 2, 3))) static bool fail(struct client *client, const char *format,
-                                                       ...) {
-    va_list arguments;
-    va_start(arguments, format);
-    (void)vsnprintf(client->problem.sentence, sizeof client->problem.sentence, format, arguments);
-    va_end(arguments);
-    client->problem.is_said_by_node = false;
-    client_close(client);
-    return false;
-}
-
-bool client_is_refused(const struct client *client, const char *code) {
-    return client->problem.is_said_by_node && error_has_code(client->problem.sentence, code);
+static void hang_up(void *connection) {
+    redisFree(connection);
 }
 
 bool client_complain(const struct client *client) {
@@ -54,7 +36,7 @@ static bool log_in(struct client *client) {
 
 /* hiredis tries only one family of a name's addresses. It does name the error of a lookup. */
 static redisContext *connect_to_any(const char *host, int port) {
-    struct timeval timeout = {.tv_sec = CONNECT_SECONDS};
+    struct timeval timeout = {.tv_sec = CLIENT_CONNECT_SECONDS};
     struct address_list list;
     if (address_look_up(host, port, &list) != NULL)
         return redisConnectWithTimeout(host, port, timeout);
@@ -76,33 +58,42 @@ static bool begin_tls(struct client *client, const char *host, int seconds) {
     if (context != NULL && client_tls_begin(client->connection, context, host,
                                             seconds > 0 ? seconds : HANDSHAKE_SECONDS, &cause))
         return true;
-    bool is_plain = cause.size == 0 || fail(client, "TLS with %s fails: %.*s", client->address,
-                                            (int)cause.size, (const char *)cause.data);
+    bool is_plain =
+        cause.size == 0 || client_fail(client, "TLS with %s fails: %.*s", client->address,
+                                       (int)cause.size, (const char *)cause.data);
     buffer_deinit(&cause);
     return is_plain;
 }
 
 bool client_open(struct client *client, const struct client_options *options) {
-    const char *address = options->address != NULL ? options->address : CLIENT_DEFAULT_ADDRESS;
-    client_close(client);
-    (void)snprintf(client->address, sizeof client->address, "%s", address);
-    client->problem.is_said_by_node = client->problem.has_connected = false;
+    client_prepare(client, options);
+    return client_connect(client);
+}
+
+static void set_timeout(struct client *client) {
+    if (client->answer_seconds != client->socket_seconds)
+        (void)redisSetTimeout(client->connection,
+                              (struct timeval){.tv_sec = client->answer_seconds});
+    client->socket_seconds = client->answer_seconds;
+}
+
+bool client_connect(struct client *client) {
+    const char *address = client->address;
     char host[ADDRESS_TEXT_SIZE];
     int port;
     if (!address_split(address, host, &port))
-        return fail(client, "'%s' is not an address: write HOST:PORT", address);
+        return client_fail(client, "'%s' is not an address: write HOST:PORT", address);
+    client->hang_up = hang_up;
     client->connection = connect_to_any(host, port);
     if (client->connection == NULL || client->connection->err != 0)
-        return fail(client, "no node answers at %s (%s); is it running? --address tells where",
-                    address,
-                    client->connection == NULL ? "out of memory" : client->connection->errstr);
+        return client_fail(
+            client, "no node answers at %s (%s); is it running? --address tells where", address,
+            client->connection == NULL ? "out of memory" : client->connection->errstr);
     client->problem.has_connected = true;
-    const char *name = options->server_name != NULL ? options->server_name : host;
-    if (!begin_tls(client, name, options->answer_seconds))
+    const char *name = client->server_name != NULL ? client->server_name : host;
+    if (!begin_tls(client, name, client->answer_seconds))
         return false;
-    if (options->answer_seconds > 0)
-        (void)redisSetTimeout(client->connection,
-                              (struct timeval){.tv_sec = options->answer_seconds});
+    set_timeout(client);
     return log_in(client);
 }
 
@@ -129,21 +120,17 @@ redisReply *client_receive(struct client *client) {
     void *received = NULL;
     if (client->connection == NULL)
         return NULL;
+    set_timeout(client);
     if (redisGetReply(client->connection, &received) != REDIS_OK) {
         if (client->connection->err == REDIS_ERR_IO && errno == EAGAIN)
-            fail(client, "the node at %s takes connections, but does not answer", client->address);
+            client_fail(client, "the node at %s takes connections, but does not answer",
+                        client->address);
         else
-            fail(client, "the node at %s closed the connection (%s)", client->address,
-                 client->connection->errstr);
+            client_fail(client, "the node at %s closed the connection (%s)", client->address,
+                        client->connection->errstr);
         return NULL;
     }
-    redisReply *reply = received;
-    if (reply->type != REDIS_REPLY_ERROR)
-        return reply;
-    (void)snprintf(client->problem.sentence, sizeof client->problem.sentence, "%s", reply->str);
-    client->problem.is_said_by_node = true;
-    freeReplyObject(reply);
-    return NULL;
+    return client_unless_error(client, received);
 }
 
 static redisReply *ask(struct client *client, const char *format, va_list arguments) {

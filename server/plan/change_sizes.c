@@ -1,39 +1,41 @@
 #include "server/plan/change_sizes.h"
 
 #include "engine/base/text.h"
-#include "server/client/change_client.h"
 #include "server/plan/amounts.h"
+#include "server/procedures/core/change_client.h"
 
 /* Compaction writes new tables before it removes the old ones. */
 enum { SPACE_PERCENT = 150 };
 
-void change_plan_ask(const struct change_plan *plan, const char *command,
+void change_plan_ask(struct tool *tool, const struct change_plan *plan, const char *command,
                      redisReply *replies[PLAN_MEMBERS_MAX]) {
-    const struct map_member *members[PLAN_MEMBERS_MAX] = {0};
-    for (uint32_t i = 0; i < plan->member_count; i++)
-        members[i] = plan->members[i].is_down ? NULL : plan->members[i].member;
-    change_members_ask(members, plan->member_count, command, replies);
+    VOID_STEPS(const struct map_member *members[PLAN_MEMBERS_MAX];) {
+        for (uint32_t i = 0; i < plan->member_count; i++)
+            my->members[i] = plan->members[i].is_down ? NULL : plan->members[i].member;
+        AWAIT(change_members_ask(tool, my->members, plan->member_count, command, replies));
+    }
 }
 
-void change_sizes_ask(struct change_plan *plan) {
+void change_sizes_ask(struct tool *tool, struct change_plan *plan) {
+    VOID_STEPS(redisReply * replies[PLAN_MEMBERS_MAX];) {
+        if (plan->to_get > 0)
+            AWAIT(change_plan_ask(tool, plan, "INFO", my->replies));
+    }
     uint64_t bytes = 0, copies = 0;
-    redisReply *infos[PLAN_MEMBERS_MAX] = {0};
-    if (plan->to_get > 0)
-        change_plan_ask(plan, "INFO", infos);
     for (uint32_t i = 0; i < plan->member_count; i++) {
         struct plan_member *row = &plan->members[i];
-        redisReply *info = infos[i];
-        if (info == NULL)
+        struct node_info info = {0};
+        if (!node_info_take(&info, my->replies[i]))
             continue;
-        row->free_bytes = info_number(info, "disk_free_bytes");
+        row->free_bytes = info.disk_free_bytes.number;
         /* A node that is being filled has a part of some partitions. */
-        if (info_number(info, "partitions_not_held") > 0) {
-            row->percent_got = info_number(info, "filled_percent");
+        if (info.partitions_not_held.number > 0) {
+            row->percent_got = info.filled_percent.number;
         } else if (row->copies_now > 0) {
-            bytes += info_stored_bytes(info);
+            bytes += node_info_stored_bytes(&info);
             copies += row->copies_now;
         }
-        freeReplyObject(info);
+        node_info_deinit(&info);
     }
     plan->copy_bytes = copies == 0 ? 0 : (bytes + copies - 1) / copies;
 }

@@ -5,7 +5,8 @@
 #   - of a room, the engine includes only the door, and what the room keeps no other file changes;
 #   - few files of the engine call each other in a circle;
 #   - the folders of simulator, harness, reports and server include and call only lower ones;
-#   - simulator and server never meet, and headers form no cycle;
+#   - simulator and daemon never meet, and headers form no cycle;
+#   - the operator's procedures use no socket, clock, thread or exit();
 #   - the engine includes few system headers and imports what its host lends it, string functions,
 #     xxhash, lz4, zstd, nettle's SHA-1, SHA-256 and base64, and utf8proc's decoder alone;
 #   - it has no writable globals and no floating point.
@@ -57,10 +58,11 @@ NODE_DOORS="peers/peers peers/pace replica/replica shape/shape repair/repair coo
 coordinator/operation listing/listing listing/key_page admin/admin dispatch/dispatch
 client/clients consensus/acceptor consensus/proposer"
 # The folders of the server, lowest first. All may include the headers in server/ itself.
-SERVER_FOLDERS="text yaml options release recording memory lua files library offline log tls client
-plan daemon/system daemon/config daemon/join daemon/monitor daemon/wire daemon/host daemon
-tools tools/store tools/cluster/view tools/cluster/change tools/cluster/status
-tools/cluster/probe tools/cluster tools/backup"
+PROCEDURE_FOLDERS="procedures/core plan procedures/view procedures/change procedures"
+SERVER_FOLDERS="text yaml options release recording memory lua files library offline log tls
+$PROCEDURE_FOLDERS client
+daemon/system daemon/config daemon/join daemon/monitor daemon/wire daemon/host daemon
+tools tools/store tools/cluster/status tools/cluster/probe tools/cluster tools/backup"
 # Files that call each other in a circle can only be understood together.
 CIRCLE_FILES_MAX=8
 # The folders of dunlin-sim, lowest first. As in the engine, all of a floor may include its
@@ -109,9 +111,13 @@ may_include() {
     server/text) engine_folders; echo server/text ;;
     server/recording) engine_folders; echo server/{text,release,recording} ;;
     server/yaml) engine_folders; echo server/{text,yaml} ;;
+    server/procedures* | server/plan)
+        engine_folders; echo server server/text
+        folders_up_to "${1#server/}" "$PROCEDURE_FOLDERS" | sed 's|^|server/|' ;;
     harness/real) may_include harness/run; echo server/tls harness/real ;;
     harness* | reports*)
         engine_folders; echo server/{text,options,yaml,release,recording,memory}
+        printf 'server/%s\n' $PROCEDURE_FOLDERS
         folders_up_to "$1" "$HARNESS_FOLDERS" ;;
     server) engine_folders; echo server server/{options,release} ;;
     server/*)
@@ -349,6 +355,16 @@ check_calls_outside() {
     done <"$work/calls_outside"
 }
 
+check_procedures() {
+    local use
+    local calls='socket|connect|open|poll|u?sleep|time|clock_gettime|pthread_.*|_?exit|isatty'
+    calls+='|std(out|err)|puts|putchar|(__)?printf(_chk)?|redis(Connect|GetReply|v?Append).*'
+    for use in $(find "$build/server" -path '*/dunlin_procedures.dir/*.o' | xargs nm -A -u |
+        awk -v calls="^($calls)$" '$NF ~ calls { sub(/.*\//, "", $1); print $1 $NF }'); do
+        fail "a procedure does not go through its tool: $use"
+    done
+}
+
 check_includes
 check_doors
 check_owners
@@ -359,6 +375,7 @@ check_floating_point
 check_symbols
 check_circles
 check_calls_outside
+check_procedures
 if [ "$failures" -gt 0 ]; then
     echo "purity: $failures broken rule(s)" >&2
     exit 1

@@ -25,7 +25,7 @@ LINK = ("-O1 -sMODULARIZE -sEXPORT_NAME=createEngine -sINVOKE_RUN=0 -sALLOW_MEMO
         "-sERROR_ON_UNDEFINED_SYMBOLS=0 -sWARN_ON_UNDEFINED_SYMBOLS=0 -Wno-version-check")
 OWN_FLAGS = "-std=c23 -D_GNU_SOURCE -fno-strict-aliasing -ffp-contract=off -include stdio.h"
 TARGETS = re.compile(r"-o (\S*dunlin_(?:base|data|store|placement|cluster|resp|redis|lua|node|"
-                     r"world|config|harness|recording|release|commit)\.dir/\S+)")
+                     r"world|config|procedures|harness|recording|release|commit)\.dir/\S+)")
 # wasm_host.c replaces the first three. Only users' programs need the others, and play_run()
 # refuses programs. A call of a function that is left out would end the run with its name.
 NATIVE_ONLY = re.compile(r"/(process_memory|machine_memory|watchdog|live_program|private_server|"
@@ -43,6 +43,7 @@ LIBRARIES = {
     "jansson": ("src", "src/*.c", "-DHAVE_STDINT_H -DHAVE_UNISTD_H"),
     "nettle": ("..", "sha1.c sha1-compress.c sha256*.c hmac.c hmac-sha256.c memxor.c memeql-sec.c "
                "write-be32.c base64*code.c", ""),
+    "hiredis": ("..", "hiredis.c read.c sds.c alloc.c", ""),
     "utf8proc": (".", "utf8proc.c", ""),
     "lua5.1": ("src", "src/l[!u]*.c src/lundump.c", ""),
 }

@@ -3,10 +3,11 @@
 #include "engine/base/hash.h"
 #include "engine/base/text.h"
 #include "server/client/address.h"
-#include "server/client/change_client.h"
+#include "server/client/socket_driver.h"
 #include "server/daemon/join/join.h"
 #include "server/daemon/system/service_manager.h"
 #include "server/files/empty_directory.h"
+#include "server/procedures/core/change_client.h"
 #include "server/text/quoting.h"
 
 #include <stdio.h>
@@ -68,7 +69,7 @@ static struct cluster_map *fetch_map(const struct server_config *config,
     const struct cluster_access access = best_node(survey);
     struct change_client client = {.access = &access};
     struct cluster_map *map = NULL;
-    if (!change_client_read(&client)) {
+    if (!DRIVE(change_client_read(tool, &client))) {
         text_append(why, client.node.problem.sentence);
     } else if (!bytes_equal(cluster_map_contents(client.map)->cluster, config->node.cluster)) {
         append_format(why, "the node at %s belongs to the cluster ", survey->best);

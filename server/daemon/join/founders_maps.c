@@ -3,8 +3,9 @@
 #include "engine/base/memory.h"
 #include "engine/base/min_max.h"
 #include "server/client/at_once.h"
-#include "server/client/change_client.h"
+#include "server/client/socket_driver.h"
 #include "server/daemon/join/join.h"
+#include "server/procedures/core/change_client.h"
 
 #include <stdio.h>
 
@@ -36,7 +37,7 @@ static void ask(void *context, uint32_t index) {
     const struct client_options options = {.address = address, .answer_seconds = ANSWER_SECONDS};
     struct change_client client = {.access = &access};
     if (client_open(&client.node, &options) && has_met_cluster(&client.node, member->name) &&
-        change_client_read(&client) &&
+        DRIVE(change_client_read(tool, &client)) &&
         bytes_equal(cluster_map_contents(client.map)->cluster, survey->config->cluster)) {
         survey->maps[index] = client.map;
         client.map = NULL;

@@ -5,8 +5,8 @@
 #include "engine/cluster/map/cluster_map_change.h"
 #include "engine/cluster/map/member_address.h"
 #include "server/client/address.h"
-#include "server/client/change_client.h"
 #include "server/client/connect_options.h"
+#include "server/client/socket_driver.h"
 #include "server/daemon/join/join_settings.h"
 #include "server/daemon/system/service_manager.h"
 #include "server/files/store_directory.h"
@@ -14,6 +14,7 @@
 #include "server/offline/stored_map.h"
 #include "server/plan/change_sizes.h"
 #include "server/plan/unused_centre.h"
+#include "server/procedures/core/change_client.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -75,7 +76,7 @@ static void warn_of_space(const struct change_client *client, const struct serve
                                   : NULL;
     buffer_clear(&text);
     if (row != NULL) {
-        change_sizes_ask(&plan);
+        DRIVE_VOID(change_sizes_ask(tool, &plan));
         row->free_bytes = store_file_free_bytes(directory);
         change_sizes_warn(&plan, row, &text);
     }
@@ -116,7 +117,7 @@ static bool await_membership(struct change_client *client, const struct server_c
     while (cluster_map_find(client->map, hash64(self->name)) == MAP_MEMBER_NONE) {
         if (!can_be_added(client->map, self, problem))
             return false;
-        bool is_staged = change_client_edit(client, stage_self, self);
+        bool is_staged = DRIVE(change_client_edit(tool, client, stage_self, self));
         join_settings_show(client, config, false);
         bool is_automatic = is_staged && say_that_it_waits(client, self->name);
         if (!is_staged) {
@@ -133,7 +134,7 @@ static bool await_membership(struct change_client *client, const struct server_c
             was_told = true;
         }
         service_manager_sleep(1000);
-        if (!change_client_read(client) && client->is_outdated) {
+        if (!DRIVE(change_client_read(tool, client)) && client->is_outdated) {
             text_append(problem, "cannot join: ");
             text_append(problem, client->node.problem.sentence);
             return false;
@@ -158,7 +159,7 @@ static bool is_twin(const struct change_client *client, const struct member_conf
                     struct buffer *problem) {
     uint16_t place = cluster_map_find(client->map, hash64(self->name));
     const struct map_member *member = &cluster_map_contents(client->map)->members[place];
-    bool answers = change_member_answers(member);
+    bool answers = DRIVE(change_member_answers(tool, member));
     bool is_elsewhere = !map_member_is_absent(member) && is_definite(member->address) &&
                         is_definite(self->address) && !bytes_equal(member->address, self->address);
     if (!answers && !is_elsewhere)
@@ -246,7 +247,7 @@ static struct cluster_map *ask_to_join(const struct server_config *config,
     service_manager_waits("the cluster's map", NULL);
     struct change_client client = {.access = access};
     struct cluster_map *map = NULL;
-    if (!change_client_read(&client)) {
+    if (!DRIVE(change_client_read(tool, &client))) {
         text_append(problem, "cannot join: ");
         text_append(problem, client.node.problem.sentence);
     } else if (await_membership(&client, config, problem) &&

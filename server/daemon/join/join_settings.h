@@ -6,8 +6,8 @@
 #ifndef DUNLIN_SERVER_JOIN_SETTINGS_H
 #define DUNLIN_SERVER_JOIN_SETTINGS_H
 
-#include "server/client/change_client.h"
 #include "server/daemon/config/server_config.h"
+#include "server/procedures/core/change_client.h"
 
 /* Sends the settings to the member that gave the map. With `warns`, logs each difference. */
 void join_settings_show(struct change_client *client, const struct server_config *config,

@@ -4,8 +4,6 @@
 #include "engine/node/client/session/reserve.h"
 #include "engine/node/peers/unknown_peers.h"
 
-#include <sys/resource.h>
-
 enum {
     /* Standard streams, the loop's own, listeners, directories, links that are being refused, and
      * peers that have not said who they are. */
@@ -15,14 +13,6 @@ enum {
     FILES_MAX = 1 << 16, /* the tables of a few terabytes */
     CLIENTS_MIN = 4 + RESERVE_MIN,
 };
-
-uint64_t descriptors_raise(void) {
-    struct rlimit limit;
-    if (getrlimit(RLIMIT_NOFILE, &limit) != 0)
-        return 0;
-    struct rlimit raised = {.rlim_cur = limit.rlim_max, .rlim_max = limit.rlim_max};
-    return setrlimit(RLIMIT_NOFILE, &raised) == 0 ? raised.rlim_cur : limit.rlim_cur;
-}
 
 bool descriptors_share(uint64_t limit, uint32_t members, uint32_t clients_wanted,
                        struct descriptor_shares *shares) {

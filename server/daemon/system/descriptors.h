@@ -18,13 +18,12 @@
 #define DUNLIN_SERVER_DESCRIPTORS_H
 
 #include "engine/base/bytes.h"
+#include "server/client/descriptor_limit.h"
 
 struct descriptor_shares {
     uint32_t files, clients;
 };
 
-/* Raises the soft limit to the hard one, and returns what is allowed now. */
-uint64_t descriptors_raise(void);
 /* False when `limit` is too low for a node of a cluster with so many members. */
 MUST_USE bool descriptors_share(uint64_t limit, uint32_t members, uint32_t clients_wanted,
                                 struct descriptor_shares *shares);

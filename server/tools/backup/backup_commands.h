@@ -4,7 +4,7 @@
 #define DUNLIN_SERVER_BACKUP_COMMANDS_H
 
 #include "engine/cluster/map/cluster_map.h"
-#include "server/tools/cluster/view/cluster_options.h"
+#include "server/client/cluster_options.h"
 
 struct backup_options {
     struct cluster_options common;

@@ -2,6 +2,7 @@
 
 #include "engine/base/min_max.h"
 #include "engine/data/backup_protocol.h"
+#include "server/client/socket_driver.h"
 #include "server/files/store_directory.h"
 
 #include <fcntl.h>

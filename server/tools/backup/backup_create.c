@@ -14,6 +14,7 @@
 #include "engine/data/backup_protocol.h"
 #include "engine/data/backup_statement.h"
 #include "engine/data/stored_formats.h"
+#include "server/client/socket_driver.h"
 #include "server/files/store_directory.h"
 #include "server/plan/amounts.h"
 #include "server/plan/change_plan.h"

@@ -2,6 +2,7 @@
 
 #include "engine/base/list.h"
 #include "engine/base/text.h"
+#include "server/client/socket_driver.h"
 #include "server/tools/backup/transfer.h"
 
 #include <stdlib.h>

@@ -5,6 +5,7 @@
 #include "engine/data/merkle.h"
 #include "engine/data/slot.h"
 #include "engine/redis/resp.h"
+#include "server/client/socket_driver.h"
 #include "server/plan/change_plan.h"
 #include "server/tools/backup/import_sources.h"
 #include "server/tools/backup/reported_loss.h"
@@ -303,7 +304,7 @@ static bool export_all(struct export *export) {
 
 /* A partition that moves may be gone from one member's list before it shows in another's. */
 static bool is_at_rest(struct change_client *client, uint64_t version) {
-    if (!change_client_read(client))
+    if (!DRIVE(change_client_read(tool, client)))
         return transfer_say("%s", client->node.problem.sentence);
     const struct map_contents *map = cluster_map_contents(client->map);
     bool has_moved = change_partitions_moving(map) > 0;

@@ -4,6 +4,7 @@
 #include "engine/base/text.h"
 #include "engine/data/slot.h"
 #include "engine/redis/resp.h"
+#include "server/client/socket_driver.h"
 #include "server/tools/backup/cluster_clock.h"
 
 #include <inttypes.h>
@@ -60,7 +61,8 @@ bool key_loader_await_cluster(const struct cluster_access *access) {
     static const char UNMET[] = "the node has yet to meet its cluster: start all members";
     struct change_client client = {.access = access};
     struct retry retry = {0};
-    bool is_ready = change_client_read(&client) || transfer_say("%s", client.node.problem.sentence);
+    bool is_ready = DRIVE(change_client_read(tool, &client)) ||
+                    transfer_say("%s", client.node.problem.sentence);
     while (is_ready && lacks_version(&client))
         is_ready = retry_after(&retry, UNMET) || transfer_say("%s", UNMET);
     change_client_close(&client);

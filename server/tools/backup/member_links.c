@@ -3,6 +3,7 @@
 #include "engine/base/memory.h"
 #include "engine/cluster/peer_message.h"
 #include "server/client/at_once.h"
+#include "server/client/socket_driver.h"
 #include "server/tools/backup/transfer.h"
 
 #include <stdio.h>
@@ -138,7 +139,7 @@ static bool read_map(struct member_links *links, struct member_link *given, uint
         lend_connection(links, given, count) || lend_connection(links, links->items, links->count);
     if (!any_answers && count > 0)
         return transfer_say("%s", given[count - 1].node.problem.sentence);
-    return change_client_read(&links->client) ||
+    return DRIVE(change_client_read(tool, &links->client)) ||
            transfer_say("%s", links->client.node.problem.sentence);
 }
 

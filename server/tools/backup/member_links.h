@@ -12,7 +12,8 @@
 #ifndef DUNLIN_SERVER_MEMBER_LINKS_H
 #define DUNLIN_SERVER_MEMBER_LINKS_H
 
-#include "server/client/change_client.h"
+#include "server/client/client.h"
+#include "server/procedures/core/change_client.h"
 
 enum { MEMBER_ID_TEXT_SIZE = 48 };
 

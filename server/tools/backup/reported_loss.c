@@ -1,8 +1,9 @@
 #include "server/tools/backup/reported_loss.h"
 
 #include "engine/base/min_max.h"
+#include "server/client/socket_driver.h"
+#include "server/procedures/view/loss_lines.h"
 #include "server/tools/backup/transfer.h"
-#include "server/tools/cluster/view/loss_lines.h"
 
 static uint64_t count_lost_partitions(const struct cluster_view *view) {
     uint64_t count = 0;
@@ -28,7 +29,8 @@ uint64_t reported_loss_find(const struct member_links *links) {
     if (lost + holes == 0)
         return 0;
     struct cluster_view view;
-    cluster_view_take(&view, links->client.access->addresses, links->client.access->count);
+    DRIVE_VOID(cluster_view_take(tool, &view, links->client.access->addresses,
+                                 links->client.access->count));
     lost = max_u64(lost, count_lost_partitions(&view));
     if (lost > 0)
         (void)transfer_say("the cluster reports a loss of data, so keys may be missing or older");

@@ -1,10 +1,11 @@
 #include "server/tools/backup/restore_keyspaces.h"
 
+#include "server/client/socket_driver.h"
+#include "server/procedures/change/change_print.h"
+#include "server/procedures/change/change_stage.h"
+#include "server/procedures/change/change_wait.h"
 #include "server/tools/backup/restore_trial.h"
 #include "server/tools/backup/transfer.h"
-#include "server/tools/cluster/change/change_print.h"
-#include "server/tools/cluster/change/change_stage.h"
-#include "server/tools/cluster/change/change_wait.h"
 
 #include <stdio.h>
 
@@ -60,14 +61,15 @@ static bool complain(const struct change_client *client) {
 }
 
 static bool carry_out(struct change_client *client, const struct restore_trial *trial) {
-    bool is_planned = trial->count > 0 && change_client_edit(client, restore_trial_plan, trial);
+    bool is_planned =
+        trial->count > 0 && DRIVE(change_client_edit(tool, client, restore_trial_plan, trial));
     if ((trial->count == 0 ||
-         (is_planned && change_client_edit(client, restore_trial_commit, NULL))) &&
-        change_wait(client, (struct duration){0}))
+         (is_planned && DRIVE(change_client_edit(tool, client, restore_trial_commit, NULL)))) &&
+        DRIVE(change_wait(tool, client, (struct duration){0})))
         return true;
     (void)complain(client);
     if (is_planned && client->map != NULL && cluster_map_contents(client->map)->staged_count > 0)
-        (void)change_client_edit(client, change_cancel, NULL);
+        (void)DRIVE(change_client_edit(tool, client, change_cancel, NULL));
     return false;
 }
 
@@ -109,7 +111,7 @@ bool restore_keyspaces(const struct backup_options *options, const struct map_co
     struct change_client client = {.access = &options->common.access};
     struct buffer problem = {0};
     /* A choice borrows from the map, and each edit frees the client's. */
-    struct cluster_map *copy = change_client_read(&client)
+    struct cluster_map *copy = DRIVE(change_client_read(tool, &client))
                                    ? cluster_map_decode(cluster_map_bytes(client.map), &problem)
                                    : NULL;
     bool is_done = copy != NULL ? change(&client, options, saved, copy)

@@ -3,12 +3,12 @@
 #include "engine/base/list.h"
 #include "engine/base/text.h"
 #include "engine/data/object/full_key.h"
+#include "server/client/cluster_options.h"
 #include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/tools/backup/backup_reader.h"
 #include "server/tools/backup/cluster_clock.h"
 #include "server/tools/backup/key_loader.h"
-#include "server/tools/cluster/view/cluster_options.h"
 
 #include <poll.h>
 #include <stdio.h>

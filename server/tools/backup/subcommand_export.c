@@ -1,9 +1,9 @@
 /* dunlin export: all keys of a running cluster, into a file or a pipe. */
+#include "server/client/cluster_options.h"
 #include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/tools/backup/export_file.h"
 #include "server/tools/backup/export_keys.h"
-#include "server/tools/cluster/view/cluster_options.h"
 
 #include <inttypes.h>
 

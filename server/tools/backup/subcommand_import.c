@@ -1,8 +1,8 @@
 /* dunlin import: keys from a running Redis, or from an export. */
+#include "server/client/cluster_options.h"
 #include "server/options/options.h"
 #include "server/subcommand.h"
 #include "server/tools/backup/import_sources.h"
-#include "server/tools/cluster/view/cluster_options.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -3,8 +3,9 @@
 #include "engine/base/text.h"
 #include "engine/data/object/full_key.h"
 #include "engine/redis/resp.h"
-#include "server/client/change_client.h"
+#include "server/client/socket_driver.h"
 #include "server/plan/amounts.h"
+#include "server/procedures/core/change_client.h"
 #include "server/subcommand.h"
 
 #include <errno.h>

@@ -2,9 +2,9 @@
 
 #include "engine/base/list.h"
 #include "engine/cluster/map/member_address.h"
+#include "server/client/cluster_options.h"
 #include "server/options/options.h"
 #include "server/subcommand.h"
-#include "server/tools/cluster/view/cluster_options.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,11 +1,12 @@
 #include "server/tools/cluster/scrub_command.h"
 
 #include "engine/base/memory.h"
-#include "server/client/change_client.h"
+#include "server/client/cluster_options.h"
+#include "server/client/socket_driver.h"
 #include "server/options/options.h"
+#include "server/procedures/core/change_client.h"
+#include "server/procedures/view/cluster_view.h"
 #include "server/subcommand.h"
-#include "server/tools/cluster/view/cluster_options.h"
-#include "server/tools/cluster/view/cluster_view.h"
 
 #include <inttypes.h>
 #include <poll.h>
@@ -51,12 +52,11 @@ static redisReply *ask(const struct node_view *node, const char *command,
     return client_ask_once(&options, problem, command);
 }
 
-static enum scrub_phase begin(const struct node_view *node, const redisReply *info) {
-    char text[2];
+static enum scrub_phase begin(const struct node_view *node, const struct node_info *info) {
     struct client_problem problem;
     if (!node->answers || node->state == STATE_OTHER_CLUSTER)
         return fail(node, node->problem);
-    if (!info_text(info, "scrubs", text, sizeof text))
+    if (info->scrubs.text == NULL)
         return fail(node, "its program is too old to scrub");
     redisReply *reply = ask(node, "CLUSTER SCRUB", &problem);
     if (reply == NULL)
@@ -66,22 +66,22 @@ static enum scrub_phase begin(const struct node_view *node, const redisReply *in
     return SCRUB_RUNNING;
 }
 
-static enum scrub_phase judge(const struct node_view *node, const redisReply *before,
-                              const redisReply *now) {
-    if (info_number(now, "blocks_bad") > 0) {
+static enum scrub_phase judge(const struct node_view *node, const struct node_info *before,
+                              const struct node_info *now) {
+    if (now->blocks_bad.number > 0) {
         printf("%s: the scrub waits for blocks that the disk cannot read\n", node->name);
         return SCRUB_DAMAGED;
     }
-    if (info_number(now, "partitions_to_scrub") > 0)
+    if (now->partitions_to_scrub.number > 0)
         return SCRUB_RUNNING;
     /* A restart ends a scrub, and resets the counters. */
-    if (info_number(now, "scrubs") <= info_number(before, "scrubs") ||
-        info_number(now, "tree_mismatches") < info_number(before, "tree_mismatches"))
+    if (now->scrubs.number <= before->scrubs.number ||
+        now->tree_mismatches.number < before->tree_mismatches.number)
         return fail(node, "it has restarted: scrub it again");
-    uint64_t trees = info_number(now, "tree_mismatches") - info_number(before, "tree_mismatches");
-    uint64_t found = info_number(now, "damages_found") - info_number(before, "damages_found");
-    uint64_t left = info_number(now, "damages") + info_number(now, "blocks_unreadable") +
-                    info_number(now, "partitions_with_losses");
+    uint64_t trees = now->tree_mismatches.number - before->tree_mismatches.number;
+    uint64_t found = now->damages_found.number - before->damages_found.number;
+    uint64_t left =
+        now->damages.number + now->blocks_unreadable.number + now->partitions_with_losses.number;
     printf("%s: the scrub has finished; wrong Merkle trees: %" PRIu64 "; corrupt blocks: %" PRIu64
            "%s\n",
            node->name, trees, found, left > 0 ? "; some damage is not repaired yet" : "");
@@ -89,13 +89,14 @@ static enum scrub_phase judge(const struct node_view *node, const redisReply *be
 }
 
 static enum scrub_phase advance(enum scrub_phase phase, const struct node_view *node,
-                                const redisReply *before) {
+                                const struct node_info *before) {
     if (phase != SCRUB_RUNNING)
         return phase == SCRUB_WANTED ? begin(node, before) : phase;
     struct client_problem problem;
-    redisReply *now = ask(node, "INFO", &problem);
-    phase = now == NULL ? fail(node, problem.sentence) : judge(node, before, now);
-    freeReplyObject(now);
+    struct node_info now = {0};
+    phase = node_info_take(&now, ask(node, "INFO", &problem)) ? judge(node, before, &now)
+                                                              : fail(node, problem.sentence);
+    node_info_deinit(&now);
     return phase;
 }
 
@@ -106,7 +107,7 @@ static int run(const struct cluster_view *view, const struct cluster_options *op
         bool is_running = false, has_failed = false, is_damaged = false;
         for (uint32_t place = 0; place < view->node_count; place++) {
             uint32_t i = view->by_name[place];
-            phases[i] = advance(phases[i], &view->nodes[i], view->answers[i].info);
+            phases[i] = advance(phases[i], &view->nodes[i], &view->answers[i].info);
             is_running |= phases[i] == SCRUB_RUNNING;
             has_failed |= phases[i] == SCRUB_FAILED;
             is_damaged |= phases[i] == SCRUB_DAMAGED;
@@ -146,7 +147,7 @@ int run_cluster_scrub(int argc, char **argv) {
     struct operands names = options_read("dunlin cluster scrub", USAGE, rows, argc, argv);
     cluster_options_settle(&options);
     struct cluster_view view;
-    cluster_view_take(&view, options.access.addresses, options.access.count);
+    DRIVE_VOID(cluster_view_take(tool, &view, options.access.addresses, options.access.count));
     int code = EXIT_FAILED;
     if (view.state == CLUSTER_UNREACHABLE) {
         (void)fprintf(stderr, "dunlin: %s\n", view.problem);

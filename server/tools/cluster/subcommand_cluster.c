@@ -1,18 +1,18 @@
 /* dunlin cluster: how a running cluster is, for people (status) and for scripts (health). */
-#include "server/client/change_client.h"
+#include "server/client/cluster_options.h"
+#include "server/client/socket_driver.h"
 #include "server/options/command_set.h"
+#include "server/procedures/health_check.h"
 #include "server/subcommand.h"
 #include "server/tools/cluster/address_command.h"
-#include "server/tools/cluster/change/change_command.h"
+#include "server/tools/cluster/change_command.h"
 #include "server/tools/cluster/loss_command.h"
 #include "server/tools/cluster/probe/probe_command.h"
 #include "server/tools/cluster/scrub_command.h"
 #include "server/tools/cluster/status/status_screen.h"
 #include "server/tools/cluster/status/status_watch.h"
 #include "server/tools/cluster/upgrade_command.h"
-#include "server/tools/cluster/view/cluster_options.h"
 
-#include <poll.h>
 #include <string.h>
 
 #define EXIT_CODES                                                                                 \
@@ -81,11 +81,9 @@ static const struct command_entry COMMANDS[] = {
 };
 const struct command_set subcommands_of_cluster = {"dunlin cluster", USAGE, COMMANDS};
 
-enum { PAUSE_MILLISECONDS = 500 };
-
 static int show_status(struct seeds *seeds, bool json, bool all) {
     struct cluster_view view;
-    seeds_ask(seeds, &view);
+    DRIVE_VOID(seeds_ask(tool, seeds, &view));
     struct screen screen = {.file = stdout,
                             .has_colours = status_has_colours(),
                             .rows = status_rows(),
@@ -101,43 +99,14 @@ static int show_status(struct seeds *seeds, bool json, bool all) {
 
 /* --- health ----------------------------------------------------------------------------------- */
 
-/* What waiting does not change. */
-static bool is_hopeless(const struct cluster_view *view) {
-    if (view->state == CLUSTER_UNREACHABLE)
-        return error_has_code(view->problem, "NOAUTH") ||
-               error_has_code(view->problem, "WRONGPASS");
-    bool are_all_up = true;
-    for (uint32_t i = 0; i < view->node_count; i++)
-        are_all_up &= view->nodes[i].state == STATE_UP;
-    return view->map_is_stuck && are_all_up;
-}
-
-static void ask_health(struct seeds *seeds, bool is_by_host, struct cluster_view *view) {
-    seeds_ask(seeds, view);
-    if (is_by_host)
-        cluster_view_judge_hosts(view);
-}
-
-static int show_health(struct seeds *seeds, const struct cluster_options *options,
-                       bool is_by_host) {
-    uint64_t until = change_milliseconds_now() + options->patience.nanoseconds / 1000000;
-    bool is_timed = options->patience.nanoseconds > 0;
+static int show_health(const struct cluster_options *options, bool is_by_host) {
     struct cluster_view view;
-    ask_health(seeds, is_by_host, &view);
-    while (options->waits && !cluster_may_lose_a_node(&view) && !is_hopeless(&view) &&
-           !(is_timed && change_milliseconds_now() >= until)) {
-        poll(NULL, 0, PAUSE_MILLISECONDS);
-        cluster_view_free(&view);
-        ask_health(seeds, is_by_host, &view);
-    }
+    int code = DRIVE(health_check(tool, options, is_by_host, &view));
     struct screen screen = {.file = stdout, .has_colours = status_has_colours()};
     if (options->json)
         status_json_print(&view);
     else
         status_verdict_print(&screen, &view);
-    int code = options->waits && cluster_may_lose_a_node(&view)
-                   ? EXIT_DONE
-                   : cluster_state_exit_code(view.state);
     cluster_view_free(&view);
     return code;
 }
@@ -175,7 +144,7 @@ int subcommand_cluster(int argc, char **argv) {
     if (words.count > 0)
         code = options_refuse("%s takes only options", chosen->name);
     else if (strcmp(chosen->name, "health") == 0)
-        code = show_health(&seeds, &options, is_by_host);
+        code = show_health(&options, is_by_host);
     else if (watches)
         status_watch(&seeds, options.json);
     else

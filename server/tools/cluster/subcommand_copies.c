@@ -3,13 +3,14 @@
 #include "engine/base/text.h"
 #include "engine/data/object/full_key.h"
 #include "engine/data/object/generation.h"
+#include "server/client/cluster_options.h"
+#include "server/client/socket_driver.h"
 #include "server/options/options.h"
+#include "server/procedures/view/cluster_view.h"
 #include "server/subcommand.h"
 #include "server/text/json_values.h"
 #include "server/text/quoting.h"
 #include "server/text/version_text.h"
-#include "server/tools/cluster/view/cluster_options.h"
-#include "server/tools/cluster/view/cluster_view.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -64,7 +65,8 @@ static redisReply *ask(const struct inquiry *inquiry, uint32_t node, struct clie
         return NULL;
     }
     struct client client = {0};
-    struct client_options options = {view->nodes[node].address, ANSWER_SECONDS, NULL};
+    struct client_options options = {.address = view->nodes[node].address,
+                                     .answer_seconds = ANSWER_SECONDS};
     bool is_open = client_open(&client, &options) &&
                    client_enter_database(&client, (unsigned)inquiry->database);
     redisReply *reply = is_open ? client_ask(&client, "DLOCAL %s OBJECT", inquiry->key) : NULL;
@@ -80,10 +82,9 @@ static redisReply *ask(const struct inquiry *inquiry, uint32_t node, struct clie
 
 static void learn_actors(struct inquiry *inquiry) {
     const struct cluster_view *view = &inquiry->view;
-    char actor[sizeof "0123456789abcdef"];
     for (uint32_t i = 0; i < view->node_count; i++) {
-        if (view->nodes[i].answers &&
-            info_text(view->answers[i].info, "actor", actor, sizeof actor))
+        const char *actor = view->answers[i].info.actor.text;
+        if (view->nodes[i].answers && actor != NULL)
             *LIST_ADD(&inquiry->actors) =
                 (struct actor_name){strtoull(actor, NULL, 16), view->nodes[i].name};
     }
@@ -290,7 +291,8 @@ int subcommand_copies(int argc, char **argv) {
         return options_refuse("copies takes one key");
     inquiry.key = keys.items[0];
     cluster_options_settle(&options);
-    cluster_view_take(&inquiry.view, options.access.addresses, options.access.count);
+    DRIVE_VOID(
+        cluster_view_take(tool, &inquiry.view, options.access.addresses, options.access.count));
     int code = EXIT_FAILED;
     if (inquiry.view.state == CLUSTER_UNREACHABLE)
         (void)fprintf(stderr, "dunlin: %s\n", inquiry.view.problem);

@@ -26,7 +26,7 @@
 
 /* The manual evaluates no value, so it needs no node. */
 #define WRITE_ROW(field, name, value, help)                                                        \
-    if (metric_begin(out, &(struct metric){field, name, help}))                                    \
+    if (metric_begin(out, &(struct metric){#field, name, help}))                                   \
         (value);
 #define DEFINE_SECTION(title, ROWS, is_default)                                                    \
     static void write_##ROWS(struct metric_writer *out, struct metric_sources *from) {             \

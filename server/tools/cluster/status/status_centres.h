@@ -11,7 +11,7 @@
 #ifndef DUNLIN_SERVER_STATUS_CENTRES_H
 #define DUNLIN_SERVER_STATUS_CENTRES_H
 
-#include "server/tools/cluster/view/cluster_view.h"
+#include "server/procedures/view/cluster_view.h"
 
 struct centre_stop {
     const char *name;    /* borrowed from the view */

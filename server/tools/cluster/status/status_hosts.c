@@ -19,10 +19,10 @@ static struct host_tally tally_of(const struct cluster_view *view, uint32_t host
         tally.serving += view->copies.members[i].serves;
         tally.well += node_view_is_well(&view->nodes[i]);
         /* Nodes learn of a map one after the other, and each map has its own voters. */
-        if (view->nodes[i].answers && info_number(view->answers[i].info, "map_version") ==
-                                          info_number(view->lists.info, "map_version")) {
-            tally.votes += info_number(view->answers[i].info, "map_voter");
-            tally.all_votes = info_number(view->answers[i].info, "map_voters");
+        if (view->nodes[i].answers &&
+            view->answers[i].info.map_version.number == view->lists.info.map_version.number) {
+            tally.votes += view->answers[i].info.map_voter.number;
+            tally.all_votes = view->answers[i].info.map_voters.number;
         }
     }
     return tally;

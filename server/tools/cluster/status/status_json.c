@@ -1,30 +1,23 @@
+#include "server/procedures/view/cluster_versions.h"
 #include "server/text/json_values.h"
 #include "server/tools/cluster/status/status_centres.h"
 #include "server/tools/cluster/status/status_keyspaces.h"
 #include "server/tools/cluster/status/status_screen.h"
 #include "server/tools/cluster/status/status_waits.h"
-#include "server/tools/cluster/view/cluster_versions.h"
 
 /* A field of the node's INFO; empty when it does not answer. */
-static json_t *info_field(const struct node_answer *answer, const char *name) {
-    char text[512] = "";
-    if (answer->kind == NODE_ANSWERED)
-        (void)info_text(answer->info, name, text, sizeof text);
-    return json_of_text(text);
+static json_t *info_field(const struct node_answer *answer, struct info_value value) {
+    return json_of_text(answer->kind == NODE_ANSWERED ? info_word(value) : "");
 }
 
 /* Null when the node does not tell it. */
-static json_t *info_count(const struct node_answer *answer, const char *name) {
-    char text[2];
-    return json_of_known(info_text(answer->info, name, text, sizeof text),
-                         info_number(answer->info, name));
+static json_t *info_count(struct info_value value) {
+    return json_of_known(value.text != NULL, value.number);
 }
 
 static json_t *describe_slowness(const struct node_answer *answer) {
-    char text[8] = "";
-    bool is_told =
-        answer->kind == NODE_ANSWERED && info_text(answer->info, "is_slow", text, sizeof text);
-    return is_told ? json_boolean(text[0] == '1') : json_null();
+    bool is_told = answer->kind == NODE_ANSWERED && answer->info.is_slow.text != NULL;
+    return is_told ? json_boolean(answer->info.is_slow.number == 1) : json_null();
 }
 
 static json_t *describe_disk_time(const struct node_view *node) {
@@ -39,9 +32,9 @@ static json_t *describe_node(const struct node_view *node, const struct node_ans
         {"rack", json_of_text(node->rack)}, {"datacentre", json_of_text(node->datacentre)},
         {"state", json_of_text(node_state_name(node->state))},
         {"problem", json_of_text(node->problem)},
-        {"expiry_waits_for", info_field(answer, "expiry_waits_for")},
-        {"clock_warning", info_field(answer, "clock_warning")}, {"slow", describe_slowness(answer)},
-        {"share", json_of_decimal(node->share / 10000.0, 4)},
+        {"expiry_waits_for", info_field(answer, answer->info.expiry_waits_for)},
+        {"clock_warning", info_field(answer, answer->info.clock_warning)},
+        {"slow", describe_slowness(answer)}, {"share", json_of_decimal(node->share / 10000.0, 4)},
         {"bytes", json_of_known(node->answers, node->bytes)},
         {"keys", json_of_known(node->answers, node->keys)},
         {"clients", json_of_known(node->answers, node->clients)},
@@ -54,21 +47,21 @@ static json_t *describe_node(const struct node_view *node, const struct node_ans
         {"filled_in_seconds", json_of_known(node->seconds_left > 0, node->seconds_left)},
         {"damages", json_of_known(node->answers, node->damages)},
         {"damages_beyond_healing", json_of_known(node->answers, node->damages_lost)},
-        {"reads_wait_for", info_field(answer, "reads_wait_for")},
+        {"reads_wait_for", info_field(answer, answer->info.reads_wait_for)},
         {"cluster_version_supported", json_of_known(spoken != 0, spoken)},
         {"disk_growth_bytes", json_of_known(node->disk_growth > 0, node->disk_growth)},
         {"disk_lasts_seconds", describe_disk_time(node)},
-        {"tree_mismatches", info_count(answer, "tree_mismatches")},
-        {"partitions_with_losses", info_count(answer, "partitions_with_losses")},
-        {"blocks_unreadable", info_count(answer, "blocks_unreadable")},
-        {"blocks_bad", info_count(answer, "blocks_bad")},
-        {"values_set_aside", info_count(answer, "values_set_aside")},
-        {"tree_timeouts", info_count(answer, "tree_timeouts")},
-        {"trees_to_repair", info_count(answer, "trees_to_repair")},
-        {"leaves_to_repair", info_count(answer, "leaves_to_repair")},
-        {"scrubs", info_count(answer, "scrubs")},
-        {"partitions_to_scrub", info_count(answer, "partitions_to_scrub")},
-        {"checkpoints", info_count(answer, "checkpoints")});
+        {"tree_mismatches", info_count(answer->info.tree_mismatches)},
+        {"partitions_with_losses", info_count(answer->info.partitions_with_losses)},
+        {"blocks_unreadable", info_count(answer->info.blocks_unreadable)},
+        {"blocks_bad", info_count(answer->info.blocks_bad)},
+        {"values_set_aside", info_count(answer->info.values_set_aside)},
+        {"tree_timeouts", info_count(answer->info.tree_timeouts)},
+        {"trees_to_repair", info_count(answer->info.trees_to_repair)},
+        {"leaves_to_repair", info_count(answer->info.leaves_to_repair)},
+        {"scrubs", info_count(answer->info.scrubs)},
+        {"partitions_to_scrub", info_count(answer->info.partitions_to_scrub)},
+        {"checkpoints", info_count(answer->info.checkpoints)});
 }
 
 static json_t *describe_centres(const struct cluster_view *view,

@@ -5,7 +5,7 @@
 #ifndef DUNLIN_SERVER_STATUS_KEYSPACES_H
 #define DUNLIN_SERVER_STATUS_KEYSPACES_H
 
-#include "server/tools/cluster/view/cluster_view.h"
+#include "server/procedures/view/cluster_view.h"
 
 #include <jansson.h>
 #include <stdio.h>

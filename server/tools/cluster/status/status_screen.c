@@ -2,11 +2,11 @@
 
 #include "server/plan/amounts.h"
 #include "server/plan/unused_centre.h"
-#include "server/tools/cluster/change/change_print.h"
+#include "server/procedures/change/change_print.h"
+#include "server/procedures/view/cluster_versions.h"
 #include "server/tools/cluster/status/status_centres.h"
 #include "server/tools/cluster/status/status_keyspaces.h"
 #include "server/tools/cluster/status/status_waits.h"
-#include "server/tools/cluster/view/cluster_versions.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -215,26 +215,25 @@ static bool is_repeated(const struct cluster_view *view, uint32_t place) {
 }
 
 static void print_warnings(FILE *file, const char *name, const struct node_answer *answer) {
-    char text[256];
+    const struct node_info *info = &answer->info;
     if (answer->kind != NODE_ANSWERED)
         return;
     /* The verdict names such a clock, which is also why updates pass it over. */
-    bool is_alone = info_text(answer->info, "clock_problem", text, sizeof text) && text[0] != 0;
-    if (!is_alone && info_text(answer->info, "clock_warning", text, sizeof text) && text[0] != 0)
-        fprintf(file, "%s: warning: %s\n", name, text);
-    if (!is_alone && info_text(answer->info, "is_slow", text, sizeof text) && text[0] == '1')
+    bool is_alone = info_word(info->clock_problem)[0] != 0;
+    if (!is_alone && info_word(info->clock_warning)[0] != 0)
+        fprintf(file, "%s: warning: %s\n", name, info->clock_warning.text);
+    if (!is_alone && info->is_slow.number == 1)
         fprintf(file,
                 "%s: warning: it is slow to answer other nodes or cannot write, so updates pass it "
                 "over\n",
                 name);
-    if (info_number(answer->info, "values_set_aside") > 0)
+    if (answer->info.values_set_aside.number > 0)
         fprintf(file,
                 "%s: warning: has taken old values for deleted: see `dunlin backup set-aside`\n",
                 name);
-    if ((info_text(answer->info, "placement_warning", text, sizeof text) && text[0] != 0) ||
-        (info_text(answer->info, "founding_warning", text, sizeof text) && text[0] != 0))
+    if ((info_word(info->placement_warning)[0] != 0) || (info_word(info->founding_warning)[0] != 0))
         return; /* which is the node's problem */
-    if (info_text(answer->info, "write_floor_valid", text, sizeof text) && text[0] == '0')
+    if (info_is_zero(info->write_floor_valid))
         fprintf(
             file,
             "%s: is new, restored or damaged, and serves only keys whose replicas it has all met\n",
@@ -243,19 +242,16 @@ static void print_warnings(FILE *file, const char *name, const struct node_answe
 
 /* The lines about the moves may have the same reason. */
 static void print_read_obstacle(FILE *file, const char *name, const struct node_answer *answer) {
-    char reads[512] = "", move[512] = "";
-    if (answer->kind != NODE_ANSWERED)
-        return;
-    (void)info_text(answer->info, "reads_wait_for", reads, sizeof reads);
-    (void)info_text(answer->info, "move_waits_for", move, sizeof move);
-    if (reads[0] != 0 && strcmp(reads, move) != 0)
+    const char *reads = info_word(answer->info.reads_wait_for);
+    if (answer->kind == NODE_ANSWERED && reads[0] != 0 &&
+        strcmp(reads, info_word(answer->info.move_waits_for)) != 0)
         fprintf(file, "%s: %s\n", name, reads);
 }
 
-static void print_upkeep(FILE *file, const char *name, const redisReply *info) {
-    unsigned long long mismatches = info_number(info, "tree_mismatches");
-    unsigned long long left = info_number(info, "partitions_to_scrub");
-    unsigned long long checkpoints = info_number(info, "checkpoints");
+static void print_upkeep(FILE *file, const char *name, const struct node_info *info) {
+    unsigned long long mismatches = info->tree_mismatches.number;
+    unsigned long long left = info->partitions_to_scrub.number;
+    unsigned long long checkpoints = info->checkpoints.number;
     if (checkpoints > 0)
         fprintf(file,
                 "%s: keeps the disk space of %llu checkpoint%s: see `dunlin checkpoint list`\n",
@@ -270,10 +266,10 @@ static void print_upkeep(FILE *file, const char *name, const redisReply *info) {
                 left == 1 ? "" : "s");
 }
 
-static void print_repair(FILE *file, const char *name, const redisReply *info) {
-    unsigned long long trees = info_number(info, "trees_to_repair");
-    unsigned long long leaves = info_number(info, "leaves_to_repair");
-    unsigned long long timeouts = info_number(info, "tree_timeouts");
+static void print_repair(FILE *file, const char *name, const struct node_info *info) {
+    unsigned long long trees = info->trees_to_repair.number;
+    unsigned long long leaves = info->leaves_to_repair.number;
+    unsigned long long timeouts = info->tree_timeouts.number;
     if (leaves > 0)
         fprintf(file, "%s: is repairing, with %llu Merkle tree%s and at least %llu %s left\n", name,
                 trees, trees == 1 ? "" : "s", leaves, leaves == 1 ? "leaf" : "leaves");
@@ -300,8 +296,8 @@ static void print_remarks(FILE *file, const struct cluster_view *view, uint32_t 
         fprintf(file, "%s: %s\n", node->name, node->problem);
     print_missing_centre(file, view, node);
     print_warnings(file, node->name, &view->answers[view->by_name[place]]);
-    print_upkeep(file, node->name, view->answers[view->by_name[place]].info);
-    print_repair(file, node->name, view->answers[view->by_name[place]].info);
+    print_upkeep(file, node->name, &view->answers[view->by_name[place]].info);
+    print_repair(file, node->name, &view->answers[view->by_name[place]].info);
     print_read_obstacle(file, node->name, &view->answers[view->by_name[place]]);
 }
 
@@ -327,16 +323,15 @@ static void print_problems(const struct screen *screen, const struct cluster_vie
 
 /* One line for the cluster, from the node that has waited longest. */
 static void print_expiry(const struct screen *screen, const struct cluster_view *view) {
-    char reason[256] = "", text[sizeof reason];
+    const char *reason = "";
     uint64_t longest = 0;
     for (uint32_t i = 0; i < view->node_count; i++) {
         const struct node_answer *answer = &view->answers[i];
-        if (answer->kind != NODE_ANSWERED ||
-            !info_text(answer->info, "expiry_waits_for", text, sizeof text) || text[0] == 0 ||
-            info_number(answer->info, "expiry_lag_seconds") < longest)
+        if (answer->kind != NODE_ANSWERED || info_word(answer->info.expiry_waits_for)[0] == 0 ||
+            answer->info.expiry_lag_seconds.number < longest)
             continue;
-        longest = info_number(answer->info, "expiry_lag_seconds");
-        memcpy(reason, text, sizeof reason);
+        longest = answer->info.expiry_lag_seconds.number;
+        reason = answer->info.expiry_waits_for.text;
     }
     if (reason[0] != 0)
         fprintf(screen->file, "warning: expired keys have kept their space for %llu s: %s%s\n",

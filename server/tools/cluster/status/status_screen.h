@@ -14,7 +14,7 @@
 #ifndef DUNLIN_SERVER_STATUS_SCREEN_H
 #define DUNLIN_SERVER_STATUS_SCREEN_H
 
-#include "server/tools/cluster/view/cluster_view.h"
+#include "server/procedures/view/cluster_view.h"
 
 #include <stdio.h>
 

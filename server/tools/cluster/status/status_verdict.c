@@ -1,9 +1,9 @@
 /* The line that matters most: how many more nodes may fail, and what comes first. */
 #include "server/plan/change_keyspace.h"
-#include "server/tools/cluster/change/change_print.h"
+#include "server/procedures/change/change_print.h"
+#include "server/procedures/view/loss_lines.h"
 #include "server/tools/cluster/status/status_centres.h"
 #include "server/tools/cluster/status/status_screen.h"
-#include "server/tools/cluster/view/loss_lines.h"
 
 #include <ctype.h>
 #include <string.h>

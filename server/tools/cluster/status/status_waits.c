@@ -7,11 +7,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-enum { LINES_OF_A_KIND = 8, REASON_SIZE = 256 };
-
-static bool says(const struct cluster_view *view, uint32_t member, const char *field) {
-    return view->nodes[member].answers && info_number(view->answers[member].info, field) != 0;
-}
+enum { LINES_OF_A_KIND = 8 };
 
 static const char *plural(uint64_t count) {
     return count == 1 ? "" : "s";
@@ -42,7 +38,9 @@ static void explain_hints(const struct cluster_view *view, uint32_t member, stru
     for (uint32_t i = 0; i < view->node_count; i++) {
         uint32_t keeper = view->by_name[i];
         const struct relation *told = cluster_view_told(view, keeper, member);
-        if (told->hints == 0 || (told->is_reached && !says(view, keeper, "handoff_is_off")))
+        if (told->hints == 0 ||
+            (told->is_reached && !(view->nodes[keeper].answers &&
+                                   view->answers[keeper].info.handoff_is_off.number != 0)))
             continue;
         append_format(to, "hints for %s wait: %s %s\n", node->name, view->nodes[keeper].name,
                       told->is_reached ? "has `handoff_interval: 0`" : "does not reach it");
@@ -64,11 +62,12 @@ static void explain_difference(const struct cluster_view *view, uint32_t member,
     const struct node_view *node = &view->nodes[member];
     if (node->differing == 0 || node->hints_due > 0 || node->not_held > 0)
         return;
-    append_format(to, "%s differs from other replicas in %u partition%s: %s\n", node->name,
-                  node->differing, plural(node->differing),
-                  says(view, member, "anti_entropy_is_off")
-                      ? "it has `anti_entropy_interval: 0`"
-                      : "that waits for the next round of anti-entropy");
+    append_format(
+        to, "%s differs from other replicas in %u partition%s: %s\n", node->name, node->differing,
+        plural(node->differing),
+        (view->nodes[member].answers && view->answers[member].info.anti_entropy_is_off.number != 0)
+            ? "it has `anti_entropy_interval: 0`"
+            : "that waits for the next round of anti-entropy");
 }
 
 static void explain_each(const struct cluster_view *view,
@@ -109,17 +108,17 @@ const char *status_waits_remedy(const char *reason) {
 
 /* From the node with the most of them. */
 static void explain_tombstones(const struct cluster_view *view, struct buffer *to) {
-    char reason[REASON_SIZE] = "", text[REASON_SIZE];
+    const char *reason = "";
     const char *name = NULL;
     uint64_t most = 0;
     for (uint32_t i = 0; i < view->node_count; i++) {
-        const redisReply *info = view->answers[i].info;
-        if (!view->nodes[i].answers || info_number(info, "tombstones") <= most ||
-            !info_text(info, "horizon_waits_for", text, sizeof text) || text[0] == 0)
+        const struct node_info *info = &view->answers[i].info;
+        if (!view->nodes[i].answers || info->tombstones.number <= most ||
+            info_word(info->horizon_waits_for)[0] == 0)
             continue;
-        most = info_number(info, "tombstones");
+        most = info->tombstones.number;
         name = view->nodes[i].name;
-        memcpy(reason, text, sizeof reason);
+        reason = info->horizon_waits_for.text;
     }
     if (name != NULL)
         append_format(to, "%s keeps %" PRIu64 " tombstone%s: %s%s\n", name, most, plural(most),
@@ -141,13 +140,12 @@ static void explain_plan(const struct map_contents *map, struct buffer *to) {
 /* The first member of the map decides, and the others know only some of its reasons. */
 static void explain_auto_commit(const struct cluster_view *view, struct buffer *to) {
     const struct map_contents *map = view->copies.map;
-    char reason[REASON_SIZE] = "", text[REASON_SIZE];
+    const char *reason = "";
     for (uint32_t i = 0; map != NULL && map->staged_count > 0 && i < view->node_count; i++) {
         bool decides = bytes_equal(bytes_of_text(view->nodes[i].name), map->members[0].name);
-        if (view->nodes[i].answers && (decides || reason[0] == 0) &&
-            info_text(view->answers[i].info, "auto_commit_waits_for", text, sizeof text) &&
-            text[0] != 0)
-            memcpy(reason, text, sizeof reason);
+        const char *text = info_word(view->answers[i].info.auto_commit_waits_for);
+        if (view->nodes[i].answers && (decides || reason[0] == 0) && text[0] != 0)
+            reason = text;
     }
     if (reason[0] != 0)
         append_format(to, "the automatic commit waits: %s\n", reason);

@@ -6,7 +6,7 @@
 #ifndef DUNLIN_SERVER_STATUS_WAITS_H
 #define DUNLIN_SERVER_STATUS_WAITS_H
 
-#include "server/tools/cluster/view/cluster_view.h"
+#include "server/procedures/view/cluster_view.h"
 
 /* Appends a line for each wait. */
 void status_waits_explain(const struct cluster_view *view, struct buffer *to);

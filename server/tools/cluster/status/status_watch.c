@@ -1,5 +1,6 @@
 #include "server/tools/cluster/status/status_watch.h"
 
+#include "server/client/socket_driver.h"
 #include "server/tools/cluster/status/status_screen.h"
 
 #include <poll.h>
@@ -85,7 +86,7 @@ static void show(const struct cluster_view *view) {
         fputs(ENTER, stdout);
     for (;;) {
         struct cluster_view view;
-        seeds_ask(seeds, &view);
+        DRIVE_VOID(seeds_ask(tool, seeds, &view));
         if (json)
             status_json_print(&view);
         else

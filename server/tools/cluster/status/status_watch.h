@@ -5,7 +5,7 @@
 #ifndef DUNLIN_SERVER_STATUS_WATCH_H
 #define DUNLIN_SERVER_STATUS_WATCH_H
 
-#include "server/tools/cluster/status/seeds.h"
+#include "server/procedures/seeds.h"
 
 /* Whether people look at standard output, and want colours. */
 bool status_has_colours(void);

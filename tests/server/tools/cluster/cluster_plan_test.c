@@ -3,7 +3,7 @@
 #include "engine/base/prng.h"
 #include "server/plan/amounts.h"
 #include "server/plan/change_sizes.h"
-#include "server/tools/cluster/view/node_answer.h"
+#include "server/procedures/view/node_answer.h"
 #include "tests/server/support/conversation.h"
 
 #include <setjmp.h>

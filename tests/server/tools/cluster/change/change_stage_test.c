@@ -1,6 +1,6 @@
 /* Operators plan in many small steps. Whatever their order, the committed map has what was said
  * last of each member and of the keyspace, and all that was not mentioned stays as it was. */
-#include "server/tools/cluster/change/change_stage.h"
+#include "server/procedures/change/change_stage.h"
 
 #include "engine/base/hash.h"
 #include "engine/base/prng.h"

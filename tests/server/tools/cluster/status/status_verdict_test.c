@@ -108,16 +108,20 @@ static void it_names_what_the_fewest_failures_do(void **state) {
 }
 
 /* Three nodes of one host. The first two vote on map 8, and the third answers `last`. */
-static void expect_warning_of_votes(char *last, bool warns) {
-    static char voter[] = "\nmap_version:8\nmap_voters:5\nmap_voter:1\n";
-    redisReply infos[] = {{.str = voter}, {.str = last}};
-    struct node_answer answers[] = {{.info = infos}, {.info = infos}, {.info = infos + 1}};
+static void expect_warning_of_votes(const char *last, bool warns) {
+    char voter[] = "\nmap_version:8\nmap_voters:5\nmap_voter:1\n", other[sizeof voter];
+    (void)snprintf(other, sizeof other, "%s", last);
+    redisReply replies[] = {{.str = voter}, {.str = other}};
+    struct node_info infos[2] = {0};
+    for (int i = 0; i < 2; i++)
+        assert_true(node_info_take(&infos[i], &replies[i]));
+    struct node_answer answers[] = {{.info = infos[0]}, {.info = infos[0]}, {.info = infos[1]}};
     struct node_view nodes[] = {{.answers = true}, {.answers = true}, {.answers = true}};
     struct cluster_view view = {.node_count = 3,
                                 .nodes = nodes,
                                 .by_name = (uint32_t[]){0, 1, 2},
                                 .answers = answers,
-                                .lists = {.info = infos, .members = make_members()},
+                                .lists = {.info = infos[0], .members = make_members()},
                                 .copies = {.members = members}};
     char text[1000];
     FILE *file = fmemopen(text, sizeof text, "w");

@@ -1,10 +1,11 @@
 /* What nodes say, and what `dunlin cluster status` makes of it. The nodes are threads of this test:
  * they say whatever a case wants, also what real ones say for a moment only. */
+#include "server/procedures/view/cluster_view.h"
 #include "server/tools/cluster/status/status_screen.h"
-#include "server/tools/cluster/view/cluster_view.h"
 #include "tests/server/support/processes.h"
 
 #include "engine/base/text.h"
+#include "server/client/socket_driver.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -184,7 +185,7 @@ static void make_all_well(void) {
 /* The last node is asked for the members. */
 static void expect_states(const enum node_state wanted[NODES]) {
     struct cluster_view view;
-    cluster_view_take(&view, (const char *const[]){fakes[NODES - 1].address}, 1);
+    DRIVE_VOID(cluster_view_take(tool, &view, (const char *const[]){fakes[NODES - 1].address}, 1));
     assert_int_equal(view.node_count, NODES);
     for (int i = 0; i < NODES; i++) {
         if (view.nodes[i].state != wanted[i])
@@ -218,7 +219,7 @@ static void the_verdict_names_both_ends_of_a_missing_link(void **state) {
     struct cluster_view view;
     char said[4096] = {0};
     struct screen screen = {.file = fmemopen(said, sizeof said - 1, "w")};
-    cluster_view_take(&view, (const char *const[]){fakes[NODES - 1].address}, 1);
+    DRIVE_VOID(cluster_view_take(tool, &view, (const char *const[]){fakes[NODES - 1].address}, 1));
     status_verdict_print(&screen, &view);
     assert_int_equal(fclose(screen.file), 0);
     assert_non_null(strstr(said, "n1: has no link with n3\n"));
@@ -267,7 +268,7 @@ static void nodes_that_learn_of_a_change_one_after_the_other_all_serve(void **st
             fakes[i].member_count = is_ahead == joins || i == NODES - 1 ? NODES : NODES - 1;
         }
         struct cluster_view view;
-        cluster_view_take(&view, (const char *const[]){fakes[0].address}, 1);
+        DRIVE_VOID(cluster_view_take(tool, &view, (const char *const[]){fakes[0].address}, 1));
         assert_int_equal(view.node_count, joins ? NODES : NODES - 1);
         uint32_t up = 0;
         for (uint32_t i = 0; i < view.node_count; i++) {
@@ -286,7 +287,7 @@ static void the_most_demanding_quorums_count_whichever_node_has_them(void **stat
         make_all_well();
         fakes[node].r = 3;
         fakes[(node + 1) % NODES].w = 3;
-        cluster_view_take(&view, (const char *const[]){fakes[0].address}, 1);
+        DRIVE_VOID(cluster_view_take(tool, &view, (const char *const[]){fakes[0].address}, 1));
         assert_int_equal(view.keyspaces[0].config.r, 3);
         assert_int_equal(view.keyspaces[0].config.w, 3);
         cluster_view_free(&view);
