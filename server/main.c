@@ -17,6 +17,7 @@
  *         core/       the machine, its connections, replies, INFO and the cluster map
  *         view/       one picture of a cluster, from what all its nodes say
  *         change/     plans, commits, forced maps and acceptances of losses
+ *         backup/     pins of all members, and the copying of their files
  *     plan/       what a cluster map would move. It lies between core/ and view/
  *     client/     sockets to running nodes, and the driver that runs a procedure on them
  *     daemon/     one node, `dunlin serve`. Below it, in this order:

@@ -14,6 +14,11 @@ static void hang_up(void *connection) {
     redisFree(connection);
 }
 
+void client_adopt(struct client *client, redisContext *connection) {
+    client->connection = connection;
+    client->hang_up = hang_up;
+}
+
 bool client_complain(const struct client *client) {
     (void)fprintf(stderr, "dunlin: %s\n", client->problem.sentence);
     return false;
@@ -83,8 +88,7 @@ bool client_connect(struct client *client) {
     int port;
     if (!address_split(address, host, &port))
         return client_fail(client, "'%s' is not an address: write HOST:PORT", address);
-    client->hang_up = hang_up;
-    client->connection = connect_to_any(host, port);
+    client_adopt(client, connect_to_any(host, port));
     if (client->connection == NULL || client->connection->err != 0)
         return client_fail(
             client, "no node answers at %s (%s); is it running? --address tells where", address,

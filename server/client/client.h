@@ -24,6 +24,8 @@
 bool client_open(struct client *client, const struct client_options *options);
 /* The same for a client that client_prepare() has given its options. */
 bool client_connect(struct client *client);
+/* For a caller that connects by itself. The client then owns the connection. */
+void client_adopt(struct client *client, redisContext *connection);
 /* Beyond its limit on clients, a node runs most commands only after an admin command. This sends
  * one that changes nothing. False when the connection is lost. */
 bool client_claim_reserve(struct client *client);

@@ -43,7 +43,7 @@ static void use_socket(struct tool_request *request) {
 /* --- requests with a deadline ----------------------------------------------------------------- */
 
 /* No timeout of a socket bounds a name server, or a node that sends its reply byte by byte. So a
- * thread performs the request on a copy of the client, and is left to end by itself if it is late. */
+ * thread performs the request on a copy of the client, and ends by itself if it is late. */
 struct attempt {
     pthread_mutex_t lock;
     pthread_cond_t has_ended;

@@ -97,7 +97,7 @@ void upgrade_notice_print(FILE *file, const struct upgrade_notice *notice) {
     for (size_t at = 0; (paragraph = next_paragraph(notice, &at)) != NULL;)
         (void)fprintf(file, "%s\n", paragraph);
     (void)fputc('\n', file);
-    (void)fflush(stdout);
+    (void)fflush(file);
 }
 
 json_t *upgrade_notice_json(const struct upgrade_notice *notice) {

@@ -58,7 +58,8 @@ NODE_DOORS="peers/peers peers/pace replica/replica shape/shape repair/repair coo
 coordinator/operation listing/listing listing/key_page admin/admin dispatch/dispatch
 client/clients consensus/acceptor consensus/proposer"
 # The folders of the server, lowest first. All may include the headers in server/ itself.
-PROCEDURE_FOLDERS="procedures/core plan procedures/view procedures/change procedures"
+PROCEDURE_FOLDERS="procedures/core plan procedures/view procedures/change procedures/backup
+procedures"
 SERVER_FOLDERS="text yaml options release recording memory lua files library offline log tls
 $PROCEDURE_FOLDERS client
 daemon/system daemon/config daemon/join daemon/monitor daemon/wire daemon/host daemon

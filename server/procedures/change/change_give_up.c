@@ -6,8 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Twice the time that the failure detector takes by default. */
-enum { VERDICT_MILLISECONDS = 15000, PAUSE_MILLISECONDS = 300 };
+enum { PAUSE_MILLISECONDS = 300 };
 
 /* Marks the leaving members that do not answer, and that the asked node calls dead. Returns one
  * that does not answer and is not called dead; null: there is none. */
@@ -33,11 +32,11 @@ static const struct map_member *find_dead(struct tool *tool, struct change_clien
     return undecided;
 }
 
-static void await_verdict(struct tool *tool, struct change_client *client,
+static void await_verdict(struct tool *tool, struct change_client *client, struct duration time,
                           const struct map_contents *map, bool *is_dead) {
     const struct map_member *undecided;
     VOID_STEPS(uint64_t until;) {
-        my->until = tool->now + VERDICT_MILLISECONDS;
+        my->until = tool->now + time.nanoseconds / 1000000;
         AWAIT(undecided = find_dead(tool, client, map, is_dead));
         if (undecided != NULL)
             (void)tool_say(tool, "%.*s does not answer: waiting to see whether it is dead",
@@ -71,14 +70,15 @@ static void find_due(struct change_give_up *give_up, const struct map_contents *
 
 /* A plan that cannot be committed gives nobody up, and the commit says why. */
 void change_give_up_ask(struct tool *tool, struct change_give_up *give_up,
-                        struct change_client *client, struct give_up_survey *survey) {
+                        struct change_client *client, struct duration verdict_time,
+                        struct give_up_survey *survey) {
     VOID_STEPS(bool is_dead[MAP_MEMBERS_MAX]; struct buffer problem; struct cluster_map * committed;
                const struct map_contents *then; struct change_survey asked;) {
         my->committed = cluster_map_commit(client->map, &my->problem);
         my->then = cluster_map_contents(my->committed != NULL ? my->committed : client->map);
         *give_up = (struct change_give_up){0};
         if (my->then->staged_count == 0)
-            AWAIT(await_verdict(tool, client, my->then, my->is_dead));
+            AWAIT(await_verdict(tool, client, verdict_time, my->then, my->is_dead));
         if (memchr(my->is_dead, true, my->then->member_count) != NULL) {
             AWAIT(change_survey_take(tool, &my->asked, my->then, my->is_dead));
             find_due(give_up, my->then, my->is_dead, &my->asked, survey);

@@ -7,7 +7,6 @@
 #include "server/plan/change_sizes.h"
 #include "server/procedures/change/change_blockers.h"
 #include "server/procedures/change/change_force_losses.h"
-#include "server/procedures/change/change_give_up.h"
 #include "server/procedures/change/change_host.h"
 #include "server/procedures/change/change_print.h"
 #include "server/procedures/change/change_wait.h"
@@ -109,14 +108,16 @@ static bool await_hand_over(struct tool *tool, struct change_client *client) {
 }
 
 /* The members are asked last, so that their word is fresh. */
-static bool try_commit(struct tool *tool, struct change_client *client,
+static bool try_commit(struct tool *tool, struct change_options *options,
                        struct change_decision *decision) {
+    struct change_client *client = &options->client;
     bool is_done;
     STEPS(struct change_give_up give_up;) {
         AWAIT(is_done = await_hand_over(tool, client));
         if (!is_done)
             return false;
-        AWAIT(change_give_up_ask(tool, &my->give_up, client, &decision->survey));
+        AWAIT(change_give_up_ask(tool, &my->give_up, client, options->verdict_time,
+                                 &decision->survey));
         is_done = decision->plan.size == 0 && my->give_up.due.count == 0;
         if (!is_done)
             AWAIT(is_done = change_client_edit(tool, client, change_commit, decision));
@@ -131,12 +132,13 @@ static bool try_commit(struct tool *tool, struct change_client *client,
 }
 
 /* Without a plan, it can only give up nodes that leave already. */
-static bool commit(struct tool *tool, struct change_client *client) {
+static bool commit(struct tool *tool, struct change_options *options) {
+    const struct change_client *client = &options->client;
     bool is_done;
     STEPS(struct change_decision decision;) {
         change_plan_describe(cluster_map_contents(client->map), &my->decision.plan);
         do {
-            AWAIT(is_done = try_commit(tool, client, &my->decision));
+            AWAIT(is_done = try_commit(tool, options, &my->decision));
             /* The hand-over may have begun after the last look. */
         } while (!is_done && !cluster_map_may_commit(client->map) &&
                  cluster_map_contents(client->map)->staged_count > 0 && client->node.link != NULL);
@@ -238,7 +240,7 @@ static int commit_again(struct tool *tool, struct change_options *options) {
     STEPS(uint64_t version;) {
         my->version = cluster_map_contents(client->map)->version;
         if (any_leaves(cluster_map_contents(client->map)))
-            AWAIT(is_done = commit(tool, client));
+            AWAIT(is_done = commit(tool, options));
         if (!is_done)
             return fail(tool, options);
         if (options->common.waits || cluster_map_contents(client->map)->version > my->version)
@@ -262,7 +264,7 @@ int change_run_commit(struct tool *tool, struct change_options *options) {
             return EXIT_FAILED;
         AWAIT(is_done = show(tool, options, change_print_plan));
         if (is_done)
-            AWAIT(is_done = commit(tool, &options->client));
+            AWAIT(is_done = commit(tool, options));
         if (!is_done)
             return fail(tool, options);
         AWAIT(code = change_run_wait(tool, options));

@@ -8,6 +8,7 @@
 #ifndef DUNLIN_SERVER_CHANGE_RUN_H
 #define DUNLIN_SERVER_CHANGE_RUN_H
 
+#include "server/procedures/change/change_give_up.h"
 #include "server/procedures/change/change_stage.h"
 #include "server/procedures/core/change_client.h"
 
@@ -18,6 +19,7 @@ struct change_options {
     struct change_client client; /* has the map */
     struct change_request request;
     const char *heir; /* of --move-to; null: none */
+    struct duration verdict_time; /* change_give_up.h */
     bool now, forces, accepts_loss, is_by_host;
 };
 

@@ -75,7 +75,7 @@ bool tool_say(const struct tool *tool, const char *format, ...) {
     va_start(arguments, format);
     CHECK(vasprintf(&sentence, format, arguments) >= 0);
     va_end(arguments);
-    (void)fprintf(tool->err, "dunlin: %s\n", sentence);
+    (void)fprintf(tool->err, "%sdunlin: %s\n", tool->is_on_terminal ? "\r\033[K" : "", sentence);
     free(sentence);
     return false;
 }

@@ -73,7 +73,7 @@ struct tool {
     /* Takes the place of `err` for tool_note(). It may be null. */
     void (*log)(const char *sentence);
     uint64_t now; /* milliseconds, on a clock that never steps */
-    /* No request is made any more: each fails at once, so the procedure ends and frees its state. */
+    /* No request is made any more: each fails at once, so the procedure runs to its end. */
     bool is_killed;
     enum { TOOL_RUNS, TOOL_WAITS, TOOL_IS_ANSWERED } phase;
     struct tool_request request;
@@ -115,7 +115,8 @@ struct tool {
 void tool_pause(struct tool *tool, uint64_t milliseconds);
 /* Ten nodes that hang so cost no more time than one. */
 void tool_run_jobs(struct tool *tool, uint32_t count, tool_job *job, void *context);
-/* Prints "dunlin: ..." as a line of `err`. Returns false, for `return tool_say(...)`. */
+/* Prints "dunlin: ..." as a line of `err`, on a terminal over any line of progress. Returns false,
+ * for `return tool_say(...)`. */
 [[gnu::format(printf, 2, 3)]] bool tool_say(const struct tool *tool, const char *format, ...);
 /* A sentence that a daemon writes to its log, and a command to `err`. */
 void tool_note(const struct tool *tool, const char *sentence);

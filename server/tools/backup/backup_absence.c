@@ -1,7 +1,6 @@
 #include "server/tools/backup/backup_absence.h"
 
 #include "engine/base/text.h"
-#include "engine/data/backup_protocol.h"
 #include "server/subcommand.h"
 #include "server/text/json_values.h"
 #include "server/tools/backup/transfer.h"
@@ -11,66 +10,15 @@
 
 enum { RANGES_NAMED_MAX = 40, MEMBERS_NAMED_MAX = 8 };
 
-/* --- judging ---------------------------------------------------------------------------------- */
-
-void backup_absence_take(struct backup_absence *absence, uint32_t member, redisReply *reply) {
-    *LIST_ADD(&absence->replies) = (struct pin_reply){member, reply};
-}
-
-static bool has_gaps(const struct backup_index *index, const struct backup_gaps *gaps,
-                     const struct map_member *member) {
-    const struct backup_checkpoint *checkpoint = backup_index_member(index, member->name);
-    for (uint32_t i = 0; i < gaps->count; i++) {
-        if (&index->checkpoints.items[gaps->items[i].checkpoint] == checkpoint)
-            return true;
-    }
-    return false;
-}
-
-/* A member's last pin counts. */
-static struct backup_witness *call_witnesses(const struct backup_absence *absence,
-                                             const struct backup_index *index,
-                                             const struct backup_gaps *gaps) {
-    const struct map_contents *map = cluster_map_contents(index->map);
-    struct backup_witness *witnesses = memory_allocate_zeroed(map->member_count, sizeof *witnesses);
-    for (uint32_t i = 0; i < map->member_count; i++)
-        witnesses[i].is_absent = !map_member_is_absent(&map->members[i]);
-    for (uint32_t i = 0; i < absence->replies.count; i++) {
-        const redisReply *reply = absence->replies.items[i].reply;
-        uint32_t member = absence->replies.items[i].member;
-        witnesses[member] = (struct backup_witness){
-            .map = reply_bytes(reply->element[BACKUP_PART_MAP]),
-            .knowledge = reply_bytes(reply->element[BACKUP_PART_KNOWLEDGE])};
-        if (reply->elements == BACKUP_PARTS && !has_gaps(index, gaps, &map->members[member]))
-            witnesses[member].statement = reply_bytes(reply->element[BACKUP_PART_STATEMENT]);
-    }
-    return witnesses;
-}
-
-void backup_absence_judge(struct backup_absence *absence, struct backup_index *index,
-                          const struct backup_gaps *gaps) {
-    const struct map_contents *map = cluster_map_contents(index->map);
-    struct backup_witness *witnesses = call_witnesses(absence, index, gaps);
+void backup_absence_record(struct backup_index *index, const struct backup_attempt *attempt) {
+    uint32_t partitions = cluster_map_contents(index->map)->partition_count;
     index->absent.count = index->at_risk.count = 0;
-    for (uint32_t i = 0; i < map->member_count; i++) {
-        if (witnesses[i].is_absent)
-            *LIST_ADD(&index->absent) = i;
-    }
-    backup_risk_deinit(&absence->risk);
-    if (index->absent.count > 0)
-        absence->risk = backup_risk_judge(index->map, witnesses);
-    for (uint32_t i = 0; absence->risk.count > 0 && i < map->partition_count; i++) {
-        if (absence->risk.partitions[i])
+    for (uint32_t i = 0; i < attempt->absent.count; i++)
+        *LIST_ADD(&index->absent) = attempt->absent.items[i];
+    for (uint32_t i = 0; attempt->risk.count > 0 && i < partitions; i++) {
+        if (attempt->risk.partitions[i])
             *LIST_ADD(&index->at_risk) = i;
     }
-    memory_release(witnesses);
-}
-
-void backup_absence_deinit(struct backup_absence *absence) {
-    for (uint32_t i = 0; i < absence->replies.count; i++)
-        freeReplyObject(absence->replies.items[i].reply);
-    LIST_DEINIT(&absence->replies);
-    backup_risk_deinit(&absence->risk);
 }
 
 /* --- in words --------------------------------------------------------------------------------- */
@@ -87,15 +35,14 @@ static void explain_members(const struct backup_risk *risk, const struct map_con
         (void)transfer_say("so do %" PRIu32 " more members", count - MEMBERS_NAMED_MAX);
 }
 
-void backup_absence_explain(const struct backup_absence *absence,
-                            const struct backup_index *index) {
+void backup_absence_explain(const struct backup_risk *risk, const struct backup_index *index) {
     const struct map_contents *map = cluster_map_contents(index->map);
-    explain_members(&absence->risk, map);
-    if (absence->risk.least_w != 0)
+    explain_members(risk, map);
+    if (risk->least_w != 0)
         (void)transfer_say("clients have asked for less than their keyspace's quorum, down to W %u",
-                           absence->risk.least_w);
+                           risk->least_w);
     for (uint32_t i = 0; i < map->keyspace_count; i++) {
-        if ((absence->risk.keyspaces >> i & 1) == 0)
+        if ((risk->keyspaces >> i & 1) == 0)
             continue;
         struct buffer name = {0};
         text_append_quoted(&name, map->keyspaces[i].name, MAP_TEXT_MAX);

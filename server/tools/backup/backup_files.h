@@ -1,20 +1,11 @@
-/* backup_files: reads, writes and checks the files of a backup.
- *
- * A file's checksum is built from the hashes of its chunks, so a node can tell it without sending
- * the bytes, and without keeping anything between two requests:
- *
- *     checksum = 0;  for each chunk: checksum = backup_checksum_add(checksum, hash64(chunk));
- */
+/* backup_files: reads, writes and checks the files of a backup. */
 #ifndef DUNLIN_SERVER_BACKUP_FILES_H
 #define DUNLIN_SERVER_BACKUP_FILES_H
 
-#include "engine/base/hash.h"
+#include "server/procedures/backup/backup_reading.h"
 #include "server/tools/backup/backup_index.h"
 #include "server/tools/backup/transfer.h"
 
-static inline uint64_t backup_checksum_add(uint64_t checksum, uint64_t chunk_hash) {
-    return hash_mix(checksum, chunk_hash);
-}
 /* Fills in size and checksum. False with errno. `progress` may be null. */
 MUST_USE bool backup_measure_file(const char *path, struct backup_file *file,
                                   struct transfer *progress);

@@ -19,7 +19,7 @@ static bool holds_keys(struct member_links *links) {
     bool holds = false;
     for (struct member_link *link = links->items; !holds && link < links->items + links->count;
          link++) {
-        if (link->is_absent || info_number(link->info, "keys_held") == 0)
+        if (link->is_absent || link->info.keys_held.number == 0)
             continue;
         redisReply *live = client_ask(&link->node, "INFO keyspace");
         holds = live == NULL || live->str == NULL || strstr(live->str, ":keys=") != NULL;
@@ -30,8 +30,8 @@ static bool holds_keys(struct member_links *links) {
 
 static bool may_write(const struct backup_options *options, struct cluster_clock *clock) {
     struct member_links links;
-    bool may = member_links_open(&links, &options->common.access) &&
-               member_links_connect_all(&links) && cluster_clock_read(clock, &links);
+    bool may = DRIVE(member_links_open(tool, &links, &options->common.access)) &&
+               DRIVE(member_links_connect_all(tool, &links)) && cluster_clock_read(clock, &links);
     if (may && !options->overwrites && holds_keys(&links))
         may = transfer_say("the cluster holds keys already, so nothing was restored: restore into "
                            "an empty one. --overwrite replaces the keys that the backup has and "
@@ -71,8 +71,8 @@ static int restore_keys(const struct backup_options *options, const struct backu
     struct transfer progress = transfer_begin("restored", TRANSFER_KEYS, index->keys);
     progress.lacks_keys = !backup_reader_has_all_keys(reader);
     struct member_links links;
-    bool is_done =
-        member_links_open(&links, &options->common.access) && load(reader, &links, &progress);
+    bool is_done = DRIVE(member_links_open(tool, &links, &options->common.access)) &&
+                   load(reader, &links, &progress);
     member_links_close(&links);
     transfer_end(&progress);
     if (is_done)

@@ -148,7 +148,7 @@ int backup_restore_moved(const struct backup_options *options) {
     struct move move;
     int code = EXIT_FAILED;
     if (backup_index_choose(&index, options->path) &&
-        member_links_open(&links, &options->common.access) &&
+        DRIVE(member_links_open(tool, &links, &options->common.access)) &&
         find_move(&move, &index, links.client.map, options->moved_to) &&
         is_of_cluster(&index, &links, options->path) &&
         (change_partitions_moving(move.present) == 0 ||
@@ -219,7 +219,7 @@ static bool ask_what_moved(const struct backup_options *options, const struct ba
                            uint32_t *moved) {
     struct member_links links;
     struct move move;
-    bool is_known = member_links_open(&links, &options->common.access) &&
+    bool is_known = DRIVE(member_links_open(tool, &links, &options->common.access)) &&
                     find_move(&move, index, links.client.map, options->node) &&
                     is_of_cluster(index, &links, options->path) &&
                     would_find_others(&move, options->node);

@@ -32,16 +32,15 @@ static struct backup_path path_in(const struct backup_copy *job, const struct ba
 
 static enum reuse link_if_equal(struct backup_copy *job, struct precedent before,
                                 const char *candidate, uint64_t checksum) {
-    if (before.is_same_run)
-        job->file->checksum = before.file->checksum;
-    else if (!backup_copy_checksum(job))
+    if (!before.is_same_run && !DRIVE(backup_read_checksum(tool, job->reading)))
         return REUSE_FAILED;
+    job->file->checksum = before.is_same_run ? before.file->checksum : job->reading->checksum;
     if (checksum != job->file->checksum || link(candidate, job->path.text) != 0)
         return REUSE_NONE;
     /* A backup that broke off may not have synced it. */
     if (!backup_sync_path(job->path.text))
         return REUSE_FAILED;
-    backup_copy_advance(job, job->file->size);
+    backup_fetch_advance(job->fetch, job->file->size);
     return REUSE_DONE;
 }
 
@@ -80,7 +79,7 @@ static enum reuse reuse_other(struct backup_copy *job, struct precedent before, 
 enum reuse backup_reuse(struct backup_copy *job) {
     const struct backup_fetch *fetch = job->fetch;
     char member[BACKUP_FOLDER_SIZE], early[BACKUP_FOLDER_SIZE + sizeof BACKUP_EARLY];
-    backup_folder_of(bytes_of_text(job->link->name), member);
+    backup_folder_of(bytes_of_text(backup_reading_pin(job->reading)->link.name), member);
     (void)snprintf(early, sizeof early, "%s" BACKUP_EARLY, member);
     struct precedent before = find_precedent(job, member);
     enum reuse reuse = REUSE_NONE;

@@ -7,16 +7,14 @@
  * neither written nor replaced since. A medium can rot without a sign, so each backup also reads an
  * eighth of those tables, in turn. All other candidates are read.
  *
- *     if (backup_reuse(&job) == REUSE_NONE) ok = backup_copy_file(&job);
+ *     if (backup_reuse(&job) == REUSE_NONE) ...       // the file must be copied
  */
 #ifndef DUNLIN_SERVER_BACKUP_REUSE_H
 #define DUNLIN_SERVER_BACKUP_REUSE_H
 
-#include "server/tools/backup/backup_copy.h"
+#include "server/tools/backup/backup_fetch.h"
 
 /* REUSE_FAILED comes after a message. */
-enum reuse { REUSE_NONE, REUSE_DONE, REUSE_FAILED };
-
 MUST_USE enum reuse backup_reuse(struct backup_copy *job);
 
 #endif

@@ -28,7 +28,7 @@ static int compare(const void *left, const void *right) {
 bool cluster_clock_read(struct cluster_clock *clock, struct member_links *links) {
     LIST_OF(int64_t) offsets = {0};
     const struct member_link *silent = NULL;
-    member_links_connect_any(links);
+    DRIVE_VOID(member_links_connect_any(tool, links));
     for (struct member_link *link = links->items; link < links->items + links->count; link++) {
         int64_t offset;
         if (link->node.connection != NULL && ask_offset(&link->node, &offset))

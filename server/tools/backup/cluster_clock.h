@@ -11,7 +11,7 @@
 #define DUNLIN_SERVER_CLUSTER_CLOCK_H
 
 #include "engine/base/units.h"
-#include "server/tools/backup/member_links.h"
+#include "server/procedures/backup/member_links.h"
 
 struct cluster_clock {
     int64_t offset; /* from this machine's monotonic clock, in milliseconds */

@@ -7,8 +7,8 @@
 #include "engine/redis/resp.h"
 #include "server/client/socket_driver.h"
 #include "server/plan/change_plan.h"
+#include "server/procedures/backup/reported_loss.h"
 #include "server/tools/backup/import_sources.h"
-#include "server/tools/backup/reported_loss.h"
 
 #include <inttypes.h>
 
@@ -128,12 +128,12 @@ static redisReply *ask_patiently(struct export *export, struct member_link *link
     struct retry retry = {0};
     redisReply *reply = NULL;
     do {
-        if (member_links_connect(export->links, link) &&
+        if (DRIVE(member_links_connect(tool, export->links, link)) &&
             client_enter_database(&link->node, word.database))
             reply = client_ask(&link->node, format, word.name.data, word.name.size);
         client_leave_database(&link->node, word.database);
     } while (reply == NULL && !is_beyond_get(link) &&
-             retry_after(&retry, link->node.problem.sentence));
+             DRIVE(retry_after(tool, &retry, link->node.problem.sentence)));
     return reply;
 }
 
@@ -324,17 +324,17 @@ struct doubt {
 };
 
 static void note_doubt(const struct member_link *link, struct doubt *doubt, bool is_first) {
-    uint64_t found = info_number(link->info, "damages_found");
+    uint64_t found = link->info.damages_found.number;
     doubt->is_damaged |=
-        info_number(link->info, "damages") > 0 || (!is_first && found != doubt->damages_found);
-    doubt->is_behind |= info_number(link->info, "partitions_not_held") > 0;
+        link->info.damages.number > 0 || (!is_first && found != doubt->damages_found);
+    doubt->is_behind |= link->info.partitions_not_held.number > 0;
     doubt->damages_found = found;
 }
 
 static bool note_doubts(struct member_links *links, struct doubt *doubts, bool is_first) {
     for (uint32_t i = 0; !is_first && i < links->count; i++)
         member_link_close(&links->items[i]); /* for a fresh INFO */
-    if (!member_links_connect_all(links))
+    if (!DRIVE(member_links_connect_all(tool, links)))
         return false;
     for (uint32_t i = 0; i < links->count; i++) {
         if (!links->items[i].is_absent)
@@ -379,13 +379,14 @@ static bool export_and_judge(struct export *export) {
     struct member_links *links = export->links;
     struct doubt *doubts = memory_allocate_zeroed(links->count, sizeof *doubts);
     bool is_done = note_doubts(links, doubts, true);
-    bool has_loss = is_done && reported_loss_find(links) > 0;
+    bool has_loss = is_done && DRIVE(reported_loss_find(tool, links)) > 0;
     is_done = is_done && export_all(export) && note_doubts(links, doubts, false);
     if (export->stopped > 0)
         (void)transfer_say("%" PRIu64 " linearizable keys cannot be read, and are left out. "
                            "`dunlin backup create` saves the copies that are left of them",
                            export->stopped);
-    has_loss = is_done && (has_loss || export->stopped > 0 || reported_loss_find(links) > 0);
+    has_loss =
+        is_done && (has_loss || export->stopped > 0 || DRIVE(reported_loss_find(tool, links)) > 0);
     is_done = is_done && (!has_loss || write_echo(export, EXPORT_HAS_LOSS));
     export->progress->lacks_keys = is_done && (!has_listed_all(links, doubts) || has_loss);
     memory_release(doubts);

@@ -7,7 +7,7 @@
 #ifndef DUNLIN_SERVER_EXPORT_KEYS_H
 #define DUNLIN_SERVER_EXPORT_KEYS_H
 
-#include "server/tools/backup/member_links.h"
+#include "server/procedures/backup/member_links.h"
 #include "server/tools/backup/transfer.h"
 
 #include <stdio.h>

@@ -386,7 +386,7 @@ static bool scan_database(struct import *import, struct member_link *redis, uint
 
 /* INFO has a line "db3:keys=120,..." for each database with keys, in ascending order. */
 static bool import_server(struct import *import, struct member_link *redis) {
-    char *info = strdup(redis->info->str != NULL ? redis->info->str : "");
+    char *info = strdup(redis->redis_info->str != NULL ? redis->redis_info->str : "");
     CHECK(info != NULL);
     import->lacks_field_deadlines = false;
     bool is_done = strstr(info, "# Keyspace") != NULL ||

@@ -64,7 +64,7 @@ bool key_loader_await_cluster(const struct cluster_access *access) {
     bool is_ready = DRIVE(change_client_read(tool, &client)) ||
                     transfer_say("%s", client.node.problem.sentence);
     while (is_ready && lacks_version(&client))
-        is_ready = retry_after(&retry, UNMET) || transfer_say("%s", UNMET);
+        is_ready = DRIVE(retry_after(tool, &retry, UNMET)) || transfer_say("%s", UNMET);
     change_client_close(&client);
     return is_ready;
 }
@@ -135,7 +135,8 @@ static struct bytes key_of(const struct batch *batch, const struct write *write)
 static void dial(struct key_loader *loader) {
     if (change_milliseconds_now() - loader->dialled < REDIAL_MILLISECONDS)
         return;
-    member_links_connect_any(loader->links); /* They take the keys of the others. */
+    DRIVE_VOID(
+        member_links_connect_any(tool, loader->links)); /* They take the keys of the others. */
     for (uint32_t i = 0; i < loader->links->count; i++)
         loader->is_avoided[i] = false;
     loader->dialled = change_milliseconds_now();
@@ -309,7 +310,7 @@ static bool complete_batch(struct key_loader *loader) {
             fewest = due;
             retry = (struct retry){0};
         }
-        loader->has_failed = !retry_after(&retry, loader->problem.sentence);
+        loader->has_failed = !DRIVE(retry_after(tool, &retry, loader->problem.sentence));
         if (loader->has_failed)
             return transfer_say("%s", loader->problem.sentence);
         send_batch(loader);

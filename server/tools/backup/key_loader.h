@@ -12,8 +12,8 @@
 #ifndef DUNLIN_SERVER_KEY_LOADER_H
 #define DUNLIN_SERVER_KEY_LOADER_H
 
+#include "server/procedures/backup/member_links.h"
 #include "server/tools/backup/backup_reader.h"
-#include "server/tools/backup/member_links.h"
 #include "server/tools/backup/transfer.h"
 
 struct key_loader;

@@ -37,8 +37,8 @@ bool redis_connect(struct member_link *redis, const struct redis_source *source)
     (void)snprintf(redis->node.address, sizeof redis->node.address, "%s", redis->address);
     if (!address_split(redis->address, host, &port))
         return transfer_say("'%s' is not an address: write HOST:PORT", redis->address);
-    redis->node.connection =
-        redisConnectWithTimeout(host, port, (struct timeval){.tv_sec = REDIS_CONNECT_SECONDS});
+    client_adopt(&redis->node, redisConnectWithTimeout(
+                                   host, port, (struct timeval){.tv_sec = REDIS_CONNECT_SECONDS}));
     CHECK(redis->node.connection != NULL);
     if (redis->node.connection->err != 0)
         return transfer_say("no Redis answers at %s (%s)", redis->address,
@@ -52,10 +52,10 @@ bool redis_connect(struct member_link *redis, const struct redis_source *source)
                        ? client_ask(&redis->node, "AUTH %s %s", source->user, source->password)
                        : client_ask(&redis->node, "AUTH %s", source->password)))
         return false;
-    redis->info = client_ask(&redis->node, "INFO");
-    if (redis->info == NULL && client_is_refused(&redis->node, "NOAUTH"))
+    redis->redis_info = client_ask(&redis->node, "INFO");
+    if (redis->redis_info == NULL && client_is_refused(&redis->node, "NOAUTH"))
         return transfer_say("Redis asks for a password: give it with --redis-password");
-    return redis->info != NULL || member_link_complain(redis);
+    return redis->redis_info != NULL || member_link_complain(redis);
 }
 
 /* --- the state of one server ------------------------------------------------------------------ */
@@ -82,7 +82,7 @@ static bool next_node(char **lines, struct node_line *node) {
 
 static bool info_is(const struct member_link *redis, const char *name, const char *value) {
     char found[FIELD_SIZE];
-    return info_text(redis->info, name, found, sizeof found) && strcmp(found, value) == 0;
+    return info_text(redis->redis_info, name, found, sizeof found) && strcmp(found, value) == 0;
 }
 
 static bool has_all_its_keys(const struct member_link *redis) {
@@ -129,7 +129,7 @@ static bool take_state(struct member_link *redis, const struct redis_source *sou
     *state = 0;
     for (size_t i = 0; is_taken && i < sizeof FIELDS / sizeof FIELDS[0]; i++) {
         char value[ADDRESS_TEXT_SIZE] = "";
-        (void)info_text(redis->info, FIELDS[i], value, sizeof value);
+        (void)info_text(redis->redis_info, FIELDS[i], value, sizeof value);
         *state = hash64_seeded(bytes_of_text(value), *state);
     }
     is_taken = is_taken && (!info_is(redis, "cluster_enabled", "1") || mix_slots(redis, state));

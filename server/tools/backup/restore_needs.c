@@ -78,11 +78,11 @@ static bool are_met(const struct needs *needs, struct member_links *links) {
 bool restore_needs_are_met(const struct backup_options *options, const struct map_contents *saved,
                            struct backup_reader *reader) {
     struct member_links links;
-    bool fits = member_links_open(&links, &options->common.access);
+    bool fits = DRIVE(member_links_open(tool, &links, &options->common.access));
     if (fits) {
         struct needs needs = {.options = options, .saved = saved, .present = links.client.map};
-        fits =
-            add_keys(&needs, reader) && member_links_connect_all(&links) && are_met(&needs, &links);
+        fits = add_keys(&needs, reader) && DRIVE(member_links_connect_all(tool, &links)) &&
+               are_met(&needs, &links);
     }
     member_links_close(&links);
     return fits;

@@ -79,7 +79,7 @@ static bool ask_numbers(struct member_link *link, long long *first, long long *e
 }
 
 static bool has_none(const struct member_link *link) {
-    return link->is_absent || info_number(link->info, "values_set_aside") == 0;
+    return link->is_absent || link->info.values_set_aside.number == 0;
 }
 
 static bool drop_prefix(struct member_link *link, const char *prefix) {
@@ -219,7 +219,8 @@ int run_backup_set_aside(int argc, char **argv) {
         return options_refuse("--overwrite needs --restore");
     cluster_options_settle(&options);
     struct member_links links;
-    bool answers = member_links_open(&links, &options.access) && member_links_connect_all(&links) &&
+    bool answers = DRIVE(member_links_open(tool, &links, &options.access)) &&
+                   DRIVE(member_links_connect_all(tool, &links)) &&
                    cluster_clock_read(&asides.clock, &links);
     for (uint32_t i = 0; answers && i < links.count; i++)
         answers = fetch(&asides, &links.items[i]);

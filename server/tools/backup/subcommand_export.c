@@ -38,7 +38,8 @@ static bool to_path(struct member_links *links, const char *path, struct transfe
 
 static int run(const struct cluster_access *access, const char *path) {
     struct member_links links;
-    bool is_done = member_links_open(&links, access) && member_links_connect_all(&links);
+    bool is_done = DRIVE(member_links_open(tool, &links, access)) &&
+                   DRIVE(member_links_connect_all(tool, &links));
     struct transfer progress =
         transfer_begin("exported", TRANSFER_KEYS, member_links_count_keys(&links));
     if (is_done)

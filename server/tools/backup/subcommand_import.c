@@ -29,7 +29,7 @@ static int run(struct import *import, const struct cluster_access *access,
                const struct redis_source *redis, const char *path) {
     struct member_links links = {0};
     import->progress = transfer_begin("imported", TRANSFER_KEYS, 0);
-    if (key_loader_await_cluster(access) && member_links_open(&links, access))
+    if (key_loader_await_cluster(access) && DRIVE(member_links_open(tool, &links, access)))
         import->loader = key_loader_open(&links, &import->progress);
     bool is_done = import->loader != NULL;
     if (is_done) {

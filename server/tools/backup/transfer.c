@@ -5,12 +5,10 @@
 #include "engine/redis/resp.h"
 #include "server/client/socket_driver.h"
 #include "server/plan/amounts.h"
-#include "server/procedures/core/change_client.h"
 #include "server/subcommand.h"
 
 #include <errno.h>
 #include <inttypes.h>
-#include <poll.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,8 +17,6 @@
 enum {
     TERMINAL_MILLISECONDS = 250,
     LOG_MILLISECONDS = 5000,
-    RETRY_MILLISECONDS = 60000,
-    PAUSE_MILLISECONDS_MAX = 1000,
 };
 
 #define NAMED_AS_TEXT(name, text) text,
@@ -40,6 +36,10 @@ bool transfer_say(const char *format, ...) {
     (void)fprintf(stderr, "%sdunlin: %s\n", erase_line(), sentence);
     free(sentence);
     return false;
+}
+
+bool member_link_complain(const struct member_link *link) {
+    return transfer_say("%s: %s", link->name, link->node.problem.sentence);
 }
 
 static _Atomic bool has_run_out_of_space;
@@ -181,27 +181,4 @@ uint32_t transfer_put_collection(struct buffer *to, struct bytes key,
     begin_command(to, "PEXPIREAT", key, 1);
     resp_put_number_text(to, deadline);
     return 3;
-}
-
-bool retry_after(struct retry *retry, const char *error) {
-    static const char *const FINAL[] = {"FULL",   "ERR",     "NOAUTH",     "WRONGPASS",
-                                        "NOPERM", "REFUSED", "UNSUPPORTED"};
-    for (size_t i = 0; i < sizeof FINAL / sizeof FINAL[0]; i++) {
-        if (error_has_code(error, FINAL[i]))
-            return false;
-    }
-    if (strstr(error, "data was lost") != NULL) /* Only an operator ends that. */
-        return false;
-    uint64_t now = change_milliseconds_now();
-    if (retry->pause_milliseconds == 0)
-        *retry = (struct retry){.since = now, .pause_milliseconds = 5};
-    if (now - retry->since > RETRY_MILLISECONDS)
-        return false;
-    if (retry->pause_milliseconds < PAUSE_MILLISECONDS_MAX) {
-        retry->pause_milliseconds *= 2;
-        if (retry->pause_milliseconds >= PAUSE_MILLISECONDS_MAX)
-            (void)transfer_say("%s; trying again for up to a minute", error);
-    }
-    (void)poll(NULL, 0, retry->pause_milliseconds);
-    return true;
 }

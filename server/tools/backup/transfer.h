@@ -11,9 +11,9 @@
 #define DUNLIN_SERVER_TRANSFER_H
 
 #include "engine/data/object/collection.h"
-
-/* The command reached its end, but not with all keys or values. */
-enum { EXIT_INCOMPLETE = 3 };
+#include "server/client/socket_driver.h"
+#include "server/procedures/backup/member_links.h"
+#include "server/procedures/backup/retry.h"
 
 #define NAMED_KINDS(X)                                                                             \
     X(OTHER_TYPE, "skipped, type not supported for this key")                                      \
@@ -43,6 +43,8 @@ struct transfer {
 
 /* Prints "dunlin: ..." on a line of its own. Returns false, for `return transfer_say(...)`. */
 bool transfer_say(const char *format, ...) __attribute__((format(printf, 1, 2)));
+/* Like transfer_say(), with the member's name and the problem of its link. */
+bool member_link_complain(const struct member_link *link);
 /* Like transfer_say(), with "PATH: " and the text of errno. */
 bool transfer_say_errno(const char *path);
 /* Whether transfer_say_errno() has reported a full disk or quota since the last call. */
@@ -67,13 +69,5 @@ uint32_t transfer_put_collection(struct buffer *to, struct bytes key,
 /* Appends one script that stores the collection unless the key exists. Then its reply is nil. */
 void transfer_put_new_collection(struct buffer *to, struct bytes key,
                                  const struct collection *collection, uint64_t deadline);
-
-/* Paces the retries of a request that a cluster could not serve. The zero value has not failed. */
-struct retry {
-    uint64_t since;
-    int pause_milliseconds;
-};
-/* Pauses and returns true, unless the error is final or has lasted a minute. */
-bool retry_after(struct retry *retry, const char *error);
 
 #endif

@@ -279,7 +279,7 @@ static int run(struct change_options *options, const struct command *command, ch
 }
 
 int run_cluster_change(int argc, char **argv) {
-    struct change_options options = {0};
+    struct change_options options = {.verdict_time = duration_of_seconds(CHANGE_VERDICT_SECONDS)};
     const struct change_request *request = &options.request;
     const struct command *command = find_command(argv[0]);
     CHECK(command != NULL);

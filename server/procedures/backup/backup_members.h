@@ -4,15 +4,15 @@
  * that member. A member that is back by then takes part again, but only once, so that the backup
  * ends. After a connection alone has broken, the backup retries for as long as it makes progress.
  *
- *     backup_members_connect(&members);                    // after member_links_open()
- *     while (!attempt(&members.links, &broken) && backup_members_regroup(&members, broken)) ...
+ *     AWAIT(backup_members_connect(tool, &members));       // after member_links_open()
+ *     AWAIT(goes_on = backup_members_regroup(tool, &members, broken));   // after a failed attempt
  *     backup_members_close(&members);
  */
 #ifndef DUNLIN_SERVER_BACKUP_MEMBERS_H
 #define DUNLIN_SERVER_BACKUP_MEMBERS_H
 
 #include "engine/base/list.h"
-#include "server/tools/backup/member_links.h"
+#include "server/procedures/backup/member_links.h"
 
 struct backup_members {
     struct member_links links; /* members that take part have an `info` */
@@ -28,9 +28,10 @@ struct backup_break {
 };
 
 /* Connects to all members at once, and names the members that are down. */
-void backup_members_connect(struct backup_members *members);
+void backup_members_connect(struct tool *tool, struct backup_members *members);
 /* True when another attempt may succeed. `links` is then ready for that attempt. */
-MUST_USE bool backup_members_regroup(struct backup_members *members, struct backup_break broken);
+MUST_USE bool backup_members_regroup(struct tool *tool, struct backup_members *members,
+                                     struct backup_break broken);
 void backup_members_close(struct backup_members *members);
 
 #endif

@@ -6,10 +6,10 @@
 #ifndef DUNLIN_SERVER_REPORTED_LOSS_H
 #define DUNLIN_SERVER_REPORTED_LOSS_H
 
-#include "server/tools/backup/member_links.h"
+#include "server/procedures/backup/member_links.h"
 
 /* Returns the number of partitions that may lack writes, after naming their keyspaces on standard
  * error. Asks the members only if some member had a hole when it was connected. */
-uint64_t reported_loss_find(const struct member_links *links);
+uint64_t reported_loss_find(struct tool *tool, const struct member_links *links);
 
 #endif
