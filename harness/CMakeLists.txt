@@ -48,7 +48,8 @@ optimize_lightly(commands explain explore export init replay scenario shrink sui
                  ${reports}/compare ${reports}/play ${reports}/tour ${tradeoff})
 # The engine comes after this archive on the linker's line, and needs the memory that it lends.
 target_link_options(dunlin_harness PUBLIC -Wl,-u,host_memory_allocate)
-target_link_libraries(dunlin_harness PUBLIC dunlin_procedures dunlin_world dunlin_tls PkgConfig::UV m)
+target_link_libraries(dunlin_harness PUBLIC dunlin_procedures dunlin_world dunlin_tls
+                      PkgConfig::UV m)
 pkg_check_modules(EXPAT REQUIRED IMPORTED_TARGET expat)
 pkg_check_modules(HTTP REQUIRED IMPORTED_TARGET libmicrohttpd)
 pkg_check_modules(DW REQUIRED IMPORTED_TARGET libdw)

@@ -104,6 +104,7 @@ cluster:
   flow_control: {one_of: [~, false], weights: [4, 1]}
   forms_first: {one_of: [~, false], weights: [1, 3]}
   restart_after_halt: {one_of: [~, {between: 100ms..3s}]}
+  patient_operator: {one_of: [~, true]}
   read_repair: {one_of: [true, false], weights: [3, 1]}
   ask_all: {one_of: [~, true], weights: [3, 1]}
   store:
@@ -542,6 +543,9 @@ faults:
           - {at: {between: 300ms..2s}, kind: arrive, nodes: all}
           - {at: {between: 1s..3900ms}, kind: arrive, nodes: "random:2"}
           - {at: {between: 500ms..3s}, for: {between: 100ms..3s}, kind: plan_leave, nodes: random}
+    weights: [3, 1]
+  # The operator's commands are killed.
+  - one_of: [~, {repeat: 3, of: {at: {between: 100ms..4s}, kind: kill_tool}}]
     weights: [3, 1]
   # Clients are paused, perhaps in the middle of a request.
   - one_of: [~, {at: {between: 500ms..3s}, for: {between: 10ms..3s}, kind: pause, nodes: clients}]

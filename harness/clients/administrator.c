@@ -1,49 +1,16 @@
-#include "harness/clients/administrator.h"
+#include "harness/clients/administrator_internal.h"
 
 #include "engine/base/hash.h"
-#include "engine/base/list.h"
 #include "engine/base/text.h"
 #include "engine/cluster/map/cluster_map_change.h"
 #include "engine/cluster/peer_message.h"
-#include "harness/clients/simulated_connection.h"
 #include "harness/scenario/name_set.h"
-#include "sim/world_traffic.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { AGAIN_MILLISECONDS = 100, PATIENCE_SECONDS = 15, WEIGHT_DRAWN_MAX = 6, UPGRADE_TRIES = 10 };
-enum { REPEAT_MILLISECONDS = 500 };
-
-enum administrator_state {
-    AWAY,
-    READING_MAP,
-    ENDING_PLAN,
-    STAGING,
-    COMMITTING, /* or whatever else is the last proposal of an order */
-    REPEATING,
-    FORCING
-};
-
-struct administrator {
-    const struct scenario *scenario;
-    struct world *world;
-    struct prng prng;
-    uint64_t links_made;
-    enum administrator_state state;
-    struct simulated_connection connection;
-    struct instant due;
-    struct cluster_map *next; /* that is being proposed */
-    LIST_OF(struct order) orders;
-    uint32_t done;
-    struct buffer refusal; /* the last one of the present order */
-    struct roll *roll;
-    struct administrator_view view;
-    uint32_t asked;                  /* the node of the connection */
-    struct instant repeat_at;        /* before that, it repeats no removal */
-    struct scenario_cluster changed; /* see administrator_last_keyspaces() */
-};
+enum { WEIGHT_DRAWN_MAX = 6, UPGRADE_TRIES = 10 };
 
 struct administrator *administrator_create(const struct scenario *scenario, struct world *world,
                                            struct roll *roll, struct administrator_view view,
@@ -55,17 +22,20 @@ struct administrator *administrator_create(const struct scenario *scenario, stru
     administrator->roll = roll;
     administrator->view = view;
     administrator->repeat_at = number == 0 ? (struct instant){0} : INSTANT_NEVER;
-    uint32_t host = scenario_host_count(scenario) - ADMINISTRATORS + number;
+    uint32_t host = scenario_first_administrator(scenario) + number;
     world_stream(world, host, "administrator", &administrator->prng);
+    struct tool_watch watch = {administrator, administrator_hear_exchange, administrator_is_killed,
+                               administrator_finds_serving};
+    administrator->tool = simulated_tool_create(
+        &(struct tool_setup){scenario, world, number, &administrator->links_made, watch});
     return administrator;
 }
 
 void administrator_destroy(struct administrator *administrator) {
     if (administrator == NULL)
         return;
-    connection_deinit(&administrator->connection);
+    simulated_tool_destroy(administrator->tool);
     buffer_deinit(&administrator->refusal);
-    cluster_map_destroy(administrator->next);
     LIST_DEINIT(&administrator->orders);
     free(administrator);
 }
@@ -210,8 +180,7 @@ const struct scenario_cluster *administrator_last_keyspaces(struct administrator
     return is_changed ? changed : NULL;
 }
 
-/* `map` is the one that has what the present order asked for, or one that refuses it for good. */
-static void note_done(struct administrator *administrator, const struct cluster_map *map) {
+void administrator_note_done(struct administrator *administrator, const struct cluster_map *map) {
     const struct order *order = &administrator->orders.items[administrator->done++];
     if (order->kind == MAP_REPLACE)
         roll_note(administrator->roll, MAP_REMOVE, order->replaced, map);
@@ -242,50 +211,9 @@ void administrator_describe(const struct administrator *administrator, struct bu
     buffer_append(to, buffer_bytes(&administrator->refusal));
 }
 
-static void wait_until(struct administrator *administrator, struct instant now,
-                       uint64_t milliseconds) {
-    administrator->due = instant_after(now, duration_of_milliseconds(milliseconds));
-}
-
-static void begin_anew(struct administrator *administrator, struct instant now,
-                       struct effects *effects) {
-    connection_hang_up(&administrator->connection, effects);
-    administrator->state = AWAY;
-    wait_until(administrator, now, AGAIN_MILLISECONDS);
-}
-
-/* An operator knows which machines are off, and does not wait for one to answer. */
-static void connect_to_any(struct administrator *administrator, struct instant now,
-                           struct effects *effects) {
-    const struct scenario_cluster *cluster = &administrator->scenario->cluster;
-    uint32_t node = prng_below(&administrator->prng, cluster->node_count);
-    if (!world_host_has_power(administrator->world, node)) {
-        wait_until(administrator, now, AGAIN_MILLISECONDS);
-        return;
-    }
-    wait_until(administrator, now, PATIENCE_SECONDS * 1000);
-    administrator->state = READING_MAP;
-    administrator->asked = node;
-    connection_dial(&administrator->connection, &administrator->links_made,
-                    bytes_of_text(cluster->nodes[node].name), effects);
-}
-
-static void propose(struct administrator *administrator, struct cluster_map *next,
-                    struct effects *effects) {
-    cluster_map_destroy(administrator->next);
-    administrator->next = next;
-    roll_note_asked_for(administrator->roll, next);
-    struct bytes words[] = {bytes_of_text("DMAP"), bytes_of_text("PROPOSE"),
-                            cluster_map_bytes(next)};
-    connection_ask(&administrator->connection, words, 3, effects);
-}
-
 /* As the scenario has it, but for a weight that was drawn. */
 static struct map_change change_of(const struct scenario *scenario, const struct order *order,
                                    struct buffer *addresses) {
-    if (order->kind == MAP_KEYSPACE)
-        return (struct map_change){.kind = MAP_KEYSPACE,
-                                   .keyspace = order->cluster->keyspaces[order->keyspace]};
     const struct scenario_node *node = &scenario->cluster.nodes[order->node];
     char address[SCENARIO_NAME_MAX + 8], client_address[SCENARIO_NAME_MAX + 8];
     snprintf(address, sizeof address, "%s:8000", node->name);
@@ -320,146 +248,109 @@ struct cluster_map *administrator_plan_to_add(const struct scenario *scenario,
     return next;
 }
 
-static struct cluster_map *commit(const struct administrator *administrator,
-                                  const struct cluster_map *map) {
-    struct buffer problem = {0};
-    const struct administrator_view *view = &administrator->view;
-    struct cluster_map *next = view->commit(view->context, administrator->asked, map, &problem);
-    buffer_deinit(&problem);
-    return next;
+/* The keyspace that the order asks for. */
+static struct keyspace_config wish_of(const struct administrator *administrator,
+                                      const struct order *order, const struct cluster_map *map) {
+    struct keyspace_config keyspace = order->cluster->keyspaces[order->keyspace];
+    if (repeats_plain_n(administrator, order))
+        take_kept_centres(map, &keyspace);
+    return keyspace;
 }
 
-/* What was staged by another one, or before an answer got lost. A plan that has become impossible
- * would stand in the way for ever. */
-static struct cluster_map *end_plan(const struct administrator *administrator,
-                                    const struct cluster_map *map) {
-    struct buffer problem = {0};
-    struct cluster_map *next = commit(administrator, map);
-    if (next == NULL)
-        next = cluster_map_cancel(map, &problem);
-    buffer_deinit(&problem);
-    return next;
+/* The command finds a keyspace by its name, and a scenario by its prefix. */
+void administrator_spell_keyspace(const struct administrator *administrator,
+                                  const struct order *order, const struct cluster_map *map,
+                                  struct word_list *words) {
+    struct keyspace_config wish = wish_of(administrator, order, map);
+    uint32_t count;
+    const struct keyspace_config *all = map_target_keyspaces(cluster_map_contents(map), &count);
+    const struct keyspace_config *present = map_keyspace_at(all, count, keyspace_scope(&wish));
+    struct buffer setting = {0};
+    word_list_add(words, keyspace_compare(present, &wish) == 0 ? present->name : wish.name);
+    for (uint32_t i = 0; i < KEYSPACE_TABLE.count; i++) {
+        buffer_clear(&setting);
+        text_append(&setting, KEYSPACE_TABLE.rows[i].key);
+        text_append(&setting, "=");
+        keyspace_append_value(&setting, &KEYSPACE_TABLE.rows[i], &wish);
+        word_list_add(words, buffer_bytes(&setting));
+    }
+    buffer_deinit(&setting);
 }
 
-/* What the present order makes of the map; null when it cannot be carried out now. An order that
- * the rules refuse has been carried out before its answer got lost, or never can be; but a node
- * that lags behind shows an old map, which refuses for reasons of its own. */
-static struct cluster_map *stage(struct administrator *administrator, struct bytes bytes) {
-    struct order *order = &administrator->orders.items[administrator->done];
-    struct buffer problem = {0};
-    struct cluster_map *map = cluster_map_decode(bytes, &problem), *next = NULL;
-    struct buffer addresses = {0};
-    struct map_change change = change_of(administrator->scenario, order, &addresses);
-    CHECK(map != NULL);
-    if (order->kind == MAP_KEYSPACE && repeats_plain_n(administrator, order))
-        take_kept_centres(map, &change.keyspace);
+static bool is_in_force(const struct cluster_map *map, const struct map_change *change) {
     const struct map_contents *now = cluster_map_contents(map);
-    bool ends_plan = now->staged_count > 0 && !order->only_plans;
-    administrator->state = ends_plan ? ENDING_PLAN : order->only_plans ? COMMITTING : STAGING;
-    if (!now->is_joint || order->kind == MAP_GIVE_UP)
-        next = ends_plan ? end_plan(administrator, map) : cluster_map_stage(map, &change, &problem);
-    if (problem.size > 0 && roll_is_current(administrator->roll, map)) {
-        order->is_refused = order->kind == MAP_KEYSPACE && !has_copies(map, order);
-        note_done(administrator, map);
+    if (change->kind == MAP_KEYSPACE) {
+        uint32_t count;
+        const struct keyspace_config *all = map_target_keyspaces(now, &count);
+        const struct keyspace_config *found =
+            map_keyspace_at(all, count, keyspace_scope(&change->keyspace));
+        return keyspace_compare(found, &change->keyspace) == 0 &&
+               keyspace_configs_are_equal(found, &change->keyspace);
     }
-    cluster_map_destroy(map);
+    uint16_t place = cluster_map_find(map, hash64(change->name));
+    if (change->kind == MAP_PLACE && place != MAP_MEMBER_NONE)
+        return bytes_equal(now->members[place].rack, change->member.rack);
+    return change->kind == MAP_WEIGHT && place != MAP_MEMBER_NONE &&
+           now->members[place].weight == change->member.weight;
+}
+
+static struct map_change present_change(const struct administrator *administrator,
+                                        const struct cluster_map *map, struct buffer *addresses) {
+    const struct order *order = &administrator->orders.items[administrator->done];
+    if (order->kind != MAP_KEYSPACE)
+        return change_of(administrator->scenario, order, addresses);
+    return (struct map_change){.kind = MAP_KEYSPACE,
+                               .keyspace = wish_of(administrator, order, map)};
+}
+
+bool administrator_order_is_in_force(const struct administrator *administrator,
+                                     const struct cluster_map *map) {
+    struct buffer addresses = {0};
+    struct map_change change = present_change(administrator, map, &addresses);
+    bool is = is_in_force(map, &change);
     buffer_deinit(&addresses);
-    buffer_deinit(&problem);
+    return is;
+}
+
+struct cluster_map *administrator_stage_order(const struct cluster_map *map,
+                                              const void *administrator, struct buffer *problem) {
+    struct buffer addresses = {0};
+    struct map_change change = present_change(administrator, map, &addresses);
+    struct cluster_map *next = cluster_map_stage(map, &change, problem);
+    buffer_deinit(&addresses);
     return next;
 }
 
-/* The map that raises the version; null when the order has ended, or must wait. */
-static struct cluster_map *upgrade(struct administrator *administrator, struct bytes bytes) {
+/* An order that the rules refuse has been carried out before its answer got lost, or never can be.
+ * But a node that lags behind shows an old map, which refuses for reasons of its own. */
+static bool change_is_due(struct administrator *administrator, const struct cluster_map *map) {
     struct order *order = &administrator->orders.items[administrator->done];
+    const struct map_contents *now = cluster_map_contents(map);
+    if (now->is_joint && order->kind != MAP_GIVE_UP)
+        return false;
+    if (now->staged_count > 0 && !order->only_plans)
+        return true;
     struct buffer problem = {0};
-    struct cluster_map *map = cluster_map_decode(bytes, &problem), *next = NULL;
-    CHECK(map != NULL);
-    struct bytes keep_dw[NODE_KEYSPACES_MAX];
-    uint32_t keep_count = scenario_name_caches(administrator->scenario, keep_dw);
-    if (--order->upgrade_tries > 0)
-        next = cluster_map_upgrade(map, PEER_PROTOCOL_VERSION, keep_dw, keep_count, &problem);
-    bool must_wait = order->upgrade_tries > 0 && cluster_map_contents(map)->is_joint &&
-                     cluster_map_protocol(map) < PEER_PROTOCOL_VERSION;
-    if (next == NULL && !must_wait)
-        note_done(administrator, map);
-    administrator->state = COMMITTING;
-    cluster_map_destroy(map);
+    struct cluster_map *next = administrator_stage_order(map, administrator, &problem);
+    bool is_due = next != NULL;
+    if (!is_due && roll_is_current(administrator->roll, map)) {
+        order->is_refused = order->kind == MAP_KEYSPACE && !has_copies(map, order);
+        administrator_note_done(administrator, map);
+    }
+    cluster_map_destroy(next);
     buffer_deinit(&problem);
-    return next;
+    return is_due;
 }
 
-/* No order can be carried out while the map is stuck. */
-static struct cluster_map *force(struct administrator *administrator, struct bytes bytes) {
-    struct buffer problem = {0};
-    struct cluster_map *map = cluster_map_decode(bytes, &problem);
-    CHECK(map != NULL);
-    struct cluster_map *next = roll_force(administrator->roll, map);
-    administrator->state = FORCING;
-    cluster_map_destroy(map);
-    return next;
+static bool upgrade_is_due(struct administrator *administrator, const struct cluster_map *map) {
+    struct order *order = &administrator->orders.items[administrator->done];
+    if (--order->upgrade_tries > 0 && cluster_map_protocol(map) < PEER_PROTOCOL_VERSION)
+        return !cluster_map_contents(map)->is_joint;
+    administrator_note_done(administrator, map);
+    return false;
 }
 
-static bool wants_to_repeat(const struct administrator *administrator, struct instant now) {
-    return instant_reached(now, administrator->repeat_at) &&
-           administrator->view.has_lost_patience(administrator->view.context);
-}
-
-/* Null when nobody can be given up. A plan that is under way gives them up by its own commit. */
-static struct cluster_map *repeat_removal(struct administrator *administrator, struct bytes bytes,
-                                          struct instant now) {
-    struct buffer problem = {0};
-    struct cluster_map *map = cluster_map_decode(bytes, &problem), *next = NULL;
-    CHECK(map != NULL);
-    if (cluster_map_contents(map)->staged_count == 0)
-        next = commit(administrator, map);
-    administrator->repeat_at = instant_after(now, duration_of_milliseconds(REPEAT_MILLISECONDS));
-    administrator->state = REPEATING;
-    cluster_map_destroy(map);
-    return next;
-}
-
-static void take_reply(struct administrator *administrator, const struct reply *reply,
-                       struct instant now, struct effects *effects) {
-    struct cluster_map *next = NULL;
-    bool is_map = administrator->state == READING_MAP && reply->kind == REPLY_BULK;
-    bool is_agreed = administrator->state != READING_MAP && reply->kind == REPLY_STATUS;
-    if (is_map && roll_is_stuck(administrator->roll))
-        next = force(administrator, reply->text);
-    else if (is_map && wants_to_repeat(administrator, now))
-        next = repeat_removal(administrator, reply->text, now);
-    else if (is_map && !administrator_is_done(administrator))
-        next = administrator->orders.items[administrator->done].upgrade_tries > 0
-                   ? upgrade(administrator, reply->text)
-                   : stage(administrator, reply->text);
-    else if (is_agreed && administrator->state == STAGING)
-        next = commit(administrator, administrator->next);
-    if (next != NULL) {
-        administrator->state = is_map ? administrator->state : COMMITTING;
-        wait_until(administrator, now, PATIENCE_SECONDS * 1000);
-        propose(administrator, next, effects);
-        return;
-    }
-    if (is_agreed && !is_map && administrator->state == COMMITTING)
-        note_done(administrator, administrator->next);
-    begin_anew(administrator, now, effects);
-}
-
-static void take_bytes(struct administrator *administrator, struct instant now,
-                       struct effects *effects) {
-    struct reply_reader reader = {0};
-    struct reply reply;
-    if (connection_next_reply(&administrator->connection, &reader.bytes) == REPLY_CUT ||
-        reply_next(&reader, &reply) != REPLY_WHOLE)
-        return;
-    if (reply.kind == REPLY_ERROR) {
-        buffer_clear(&administrator->refusal);
-        buffer_append(&administrator->refusal, reply.text);
-    }
-    take_reply(administrator, &reply, now, effects);
-}
-
-/* Other orders may wait for a member that is lost. One that was replaced need not be given up. */
-static void put_losses_first(struct administrator *administrator) {
+void administrator_put_losses_first(struct administrator *administrator) {
     struct order *orders = administrator->orders.items;
     for (uint32_t i = administrator->done; i < administrator->orders.count; i++) {
         if (orders[i].kind != MAP_GIVE_UP || !roll_has_lost(administrator->roll, orders[i].node))
@@ -476,15 +367,11 @@ static void put_losses_first(struct administrator *administrator) {
 
 const struct order *administrator_next_order(struct administrator *administrator,
                                              const struct cluster_map *map) {
-    put_losses_first(administrator);
+    administrator_put_losses_first(administrator);
     if (administrator_is_done(administrator))
         return NULL;
     const struct order *order = &administrator->orders.items[administrator->done];
-    struct cluster_map *next = order->upgrade_tries > 0
-                                   ? upgrade(administrator, cluster_map_bytes(map))
-                                   : stage(administrator, cluster_map_bytes(map));
-    bool is_due = next != NULL;
-    cluster_map_destroy(next);
+    bool is_due = (order->upgrade_tries > 0 ? upgrade_is_due : change_is_due)(administrator, map);
     return is_due ? order : NULL;
 }
 
@@ -493,46 +380,4 @@ void administrator_hear(struct administrator *administrator, bool is_done, struc
     buffer_clear(&administrator->refusal);
     if (!is_done)
         buffer_append(&administrator->refusal, refusal);
-}
-
-static void on_time(struct administrator *administrator, struct instant now,
-                    struct effects *effects) {
-    if (!instant_reached(now, administrator->due))
-        return;
-    if (administrator->state == AWAY)
-        put_losses_first(administrator);
-    if (administrator->state == AWAY && administrator_is_done(administrator) &&
-        !roll_is_stuck(administrator->roll) && !wants_to_repeat(administrator, now)) {
-        wait_until(administrator, now, AGAIN_MILLISECONDS);
-        return;
-    }
-    if (administrator->state != AWAY) {
-        begin_anew(administrator, now, effects);
-        return;
-    }
-    connect_to_any(administrator, now, effects);
-}
-
-static void administrator_step(void *instance, const struct event *event, struct effects *effects) {
-    struct administrator *administrator = instance;
-    enum connection_news news = connection_hear(&administrator->connection, event);
-    struct bytes word = bytes_of_text("DMAP");
-    effects_clear(effects);
-    if (event->kind == EVENT_TIMEOUT || event->kind == EVENT_START)
-        on_time(administrator, event->now, effects);
-    else if (news == CONNECTION_OPENED)
-        connection_ask(&administrator->connection, &word, 1, effects);
-    else if (news == CONNECTION_BYTES)
-        take_bytes(administrator, event->now, effects);
-    else if (news == CONNECTION_CLOSED)
-        begin_anew(administrator, event->now, effects);
-}
-
-static struct instant administrator_deadline(const void *instance) {
-    const struct administrator *administrator = instance;
-    return administrator->due;
-}
-
-struct program administrator_program(struct administrator *administrator) {
-    return lasting_program(administrator, administrator_step, administrator_deadline);
 }

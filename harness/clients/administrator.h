@@ -1,21 +1,21 @@
 /* administrator: changes members, their weights and what keyspaces promise while the cluster
- * serves, as an administrator's tool does.
+ * serves. It keeps a list of orders, and carries each out with the procedure of `dunlin cluster`.
  *
- *     any node that answers:  DMAP --> the map --> the next one --> DMAP PROPOSE --> OK
- *          ^----- an error, no answer, or another change came first: again a little later ---'
+ *     any node that has power:  the map --> which command is due --> that command --> exit code 0
+ *          ^-------------- it fails, or is killed: again a little later -------------'
  *
- * A commit gives dead leaving nodes up where that is safe (engine/cluster/give_up.h). For one that
- * dies later, the first administrator repeats its removal.
+ * The first administrator repeats the removal of a leaving node that has died. When most voters
+ * have lost their disks, both run `dunlin cluster give-up --force`.
  *
- * When most voters have lost their disks it forces a map, as `dunlin cluster give-up --force` does.
- *
- *     struct administrator *administrator = administrator_create(scenario, world, roll, 0);
+ *     struct administrator *administrator = administrator_create(scenario, world, roll, view, 0);
  *     administrator_ask(administrator, MAP_WEIGHT, node);        // the weight is drawn
  */
 #ifndef DUNLIN_HARNESS_ADMINISTRATOR_H
 #define DUNLIN_HARNESS_ADMINISTRATOR_H
 
 #include "harness/clients/roll.h"
+#include "harness/clients/simulated_tool.h"
+#include "harness/clients/word_list.h"
 
 struct administrator;
 
@@ -31,12 +31,13 @@ struct order {
     uint32_t upgrade_tries; /* that are left, of an order to raise the version, which has no kind */
 };
 
-/* What an administrator learns from the members without a message. */
+/* Who watches an administrator, and what it learns without a message. */
 struct administrator_view {
+    struct tool_watch watch;
     void *context;
-    /* give_up_commit(), by what the members would say now. `asked` has given the map. */
-    struct cluster_map *(*commit)(void *context, uint32_t asked, const struct cluster_map *map,
-                                  struct buffer *problem);
+    /* The first time that `next` is sent as the successor of `map`. */
+    void (*note_proposal)(void *context, uint32_t asked, const struct cluster_map *map,
+                          const struct cluster_map *next);
     /* Whether moves have waited so long for a dead leaving node that an operator would act. */
     bool (*has_lost_patience)(void *context);
 };
@@ -57,8 +58,7 @@ void administrator_ask_place(struct administrator *administrator, uint32_t node,
                              uint32_t neighbour);
 void administrator_ask_replace(struct administrator *administrator, uint32_t old,
                                uint32_t newcomer);
-/* As `dunlin cluster upgrade --wait` with little patience: it gives up while some member is down or
- * runs the old program. */
+/* It tries `dunlin cluster upgrade` ten times, and then gives up. */
 void administrator_ask_upgrade(struct administrator *administrator);
 /* The keyspaces get the promises that they have in this cluster. */
 void administrator_ask_keyspaces(struct administrator *administrator,
@@ -76,10 +76,19 @@ void administrator_describe(const struct administrator *administrator, struct bu
 struct cluster_map *administrator_plan_to_add(const struct scenario *scenario,
                                               const struct cluster_map *map, uint32_t node);
 
-/* For a caller that carries the orders out itself, while the administrator's host stands still.
- * Null when there is none, or none can be carried out by this map. */
+/* These also serve a caller that carries the orders out itself, while the host stands still. */
+
+/* Null when there is none, or none can be carried out by this map. */
 const struct order *administrator_next_order(struct administrator *administrator,
                                              const struct cluster_map *map);
+/* Whether that order would change nothing, as on a second try whose first had worked. The command
+ * refuses it then. */
+bool administrator_order_is_in_force(const struct administrator *administrator,
+                                     const struct cluster_map *map);
+/* Adds the words of `dunlin cluster keyspace`: a name, and every setting. */
+void administrator_spell_keyspace(const struct administrator *administrator,
+                                  const struct order *order, const struct cluster_map *map,
+                                  struct word_list *words);
 /* What has come of that order. */
 void administrator_hear(struct administrator *administrator, bool is_done, struct bytes refusal);
 

@@ -25,7 +25,6 @@ struct roll {
     uint64_t version_heard; /* of the newest that any node has gone by */
     uint64_t removal;       /* of the newest that removed somebody */
     bool is_stuck;
-    uint64_t lives[SCENARIO_NODES_MAX]; /* of the nodes' disks, while the map is stuck */
     LIST_OF(uint64_t) asked_for;        /* digests */
 };
 
@@ -221,10 +220,8 @@ void roll_hear_synced(struct roll *roll, const struct cluster_map *map) {
         keep(roll, map);
 }
 
-void roll_note_stuck(struct roll *roll, const uint64_t *lives) {
-    roll->is_stuck = lives != NULL;
-    for (uint32_t i = 0; roll->is_stuck && i < roll->scenario->cluster.node_count; i++)
-        roll->lives[i] = lives[i];
+void roll_note_stuck(struct roll *roll, bool is_stuck) {
+    roll->is_stuck = is_stuck;
 }
 
 bool roll_is_stuck(const struct roll *roll) {
@@ -263,27 +260,32 @@ void roll_keep_enough_hosts(struct roll *roll, const struct cluster_map *map) {
     }
 }
 
-struct cluster_map *roll_force(struct roll *roll, const struct cluster_map *map) {
+void roll_prepare_force(struct roll *roll, const struct cluster_map *map) {
     struct map_fate fates[SCENARIO_NODES_MAX] = {0};
     for (uint32_t i = 0; i < roll->scenario->cluster.node_count; i++) {
         uint16_t member = place_of(roll, map, i);
         if (member == MAP_MEMBER_NONE)
             continue;
-        fates[member] = (struct map_fate){.is_lost = roll->is_forced_out[i],
-                                          .is_heir = i == roll_heir(roll),
-                                          .life = roll->lives[i]};
+        fates[member] =
+            (struct map_fate){.is_lost = roll->is_forced_out[i], .is_heir = i == roll_heir(roll)};
         if (roll->members[i] == OUTSIDE)
             roll_note(roll, MAP_ADD, i, map);
     }
-    buffer_clear(&roll->refusal);
-    struct cluster_map *forced = cluster_map_force(map, fates, &roll->refusal);
+    struct buffer problem = {0};
+    struct cluster_map *forced = cluster_map_force(map, fates, &problem);
     /* The newest map may have been destroyed with the nodes. */
     if (forced == NULL && roll->awaits_force) {
         note_serving(roll, map);
         choose_heir(roll);
         roll_keep_enough_hosts(roll, map);
     }
-    return forced;
+    cluster_map_destroy(forced);
+    buffer_deinit(&problem);
+}
+
+void roll_note_force_refusal(struct roll *roll, struct bytes sentence) {
+    buffer_clear(&roll->refusal);
+    buffer_append(&roll->refusal, sentence);
 }
 
 struct bytes roll_force_refusal(const struct roll *roll) {

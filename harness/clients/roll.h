@@ -46,14 +46,14 @@ bool roll_has_forced_out(const struct roll *roll, struct bytes datacentre);
 uint32_t roll_heir(const struct roll *roll);
 /* Whether no node has gone by such a map yet. */
 bool roll_awaits_force(const struct roll *roll);
-/* Most voters have lost their disks, so only a forced map can follow. `lives` has the life of each
- * node's disk; null: the map is not stuck. */
-void roll_note_stuck(struct roll *roll, const uint64_t *lives);
+/* Most voters have lost their disks, so only a forced map can follow. */
+void roll_note_stuck(struct roll *roll, bool is_stuck);
 bool roll_is_stuck(const struct roll *roll);
-/* The forced map that names these lives, and gives up those of roll_force_out(). All other
- * members must agree to it, so one is let in whose addition was committed without an answer. */
-struct cluster_map *roll_force(struct roll *roll, const struct cluster_map *map);
-/* Why the last roll_force() has made no map; else empty. */
+/* Before this map is forced. All members that stay must agree, so one is let in whose addition was
+ * committed without an answer. If no map can be forced, empty machines take the lost places. */
+void roll_prepare_force(struct roll *roll, const struct cluster_map *map);
+/* What the last forcing command has said. */
+void roll_note_force_refusal(struct roll *roll, struct bytes sentence);
 struct bytes roll_force_refusal(const struct roll *roll);
 /* Whether no newer map has been noted. */
 bool roll_is_current(const struct roll *roll, const struct cluster_map *map);

@@ -35,6 +35,7 @@ static const struct knob KNOBS[] = {
     {"cluster.dbsize", 2, "cluster"},
     {"cluster.ask_all", 4, "true|~"},
     {"cluster.restart_after_halt", 1, "100ms..1600ms"},
+    {"cluster.patient_operator", 2, "true"},
     {"cluster.store.sync", 1, "always|always|interval|interval|never"},
     {"cluster.store.sync_interval", 1, "20ms..1280ms"},
     {"cluster.store.log_segment", 1, "16KiB|16KiB|64KiB"},

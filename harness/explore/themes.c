@@ -217,7 +217,7 @@ const struct theme THEMES[] = {
     /* Partitions that move. */
     {.percent = 30,
      .settings = {{"cluster.partitions", "2|4|8|8"}},
-     .kinds = "join join leave leave leave lose reweigh keyspaces replace",
+     .kinds = "join join leave leave leave lose reweigh keyspaces replace kill_tool",
      .marks = MAP_MARKS "|" MAP_MARKS "|" REPAIR_MARKS "|streamed_not_synced|partition_dropped|"
               "self_removed",
      .steps = MOVE ":A " MOVE ":B +any:B",
@@ -234,7 +234,7 @@ const struct theme THEMES[] = {
                   {"disk.sync_latency", "~|{low: 2ms..64ms}"},
                   {"disk.unsynced", "lost"},
                   {"network.link.latency", "{low: 100us, high: 2ms..64ms}|{low: 1ms..16ms}"}},
-     .kinds = "crash crash partition cut reweigh reweigh keyspaces",
+     .kinds = "crash crash partition cut reweigh reweigh keyspaces kill_tool",
      .marks = "paxos_accept_sent|paxos_map_|paxos_promise_made|paxos_vote_sent|paxos_|"
               "map_learnt|change_confirmed|next_phase_proposed",
      .steps = "reweigh +reweigh|keyspaces +crash|partition|cut",

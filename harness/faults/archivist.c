@@ -31,7 +31,8 @@ struct archivist *archivist_create(struct injector *injector) {
     struct archivist *archivist = calloc(1, sizeof *archivist + nodes * sizeof *archivist->errands);
     CHECK(archivist != NULL);
     archivist->injector = injector;
-    archivist->job = backup_job_create(injector->world, injector->history);
+    archivist->job =
+        backup_job_create(injector->world, injector->history, injector_tool_watch(injector));
     return archivist;
 }
 
@@ -134,13 +135,14 @@ static void take_link_event(struct archivist *archivist, uint32_t node, const st
 
 static void step(void *instance, const struct event *event, struct effects *effects) {
     struct archivist *archivist = instance;
-    bool is_time = event->kind == EVENT_START || event->kind == EVENT_TIMEOUT;
+    bool is_timer = event->kind == EVENT_START || event->kind == EVENT_TIMEOUT;
+    bool is_time = is_timer && instant_reached(event->now, archivist->due);
     effects_clear(effects);
     backup_job_step(archivist->job, event, effects);
     for (uint32_t node = 0; node < archivist->injector->scenario->cluster.node_count; node++) {
         if (is_time && archivist->errands[node].is_asked)
             dial(archivist, node, effects);
-        else if (!is_time)
+        else if (!is_timer)
             take_link_event(archivist, node, event, effects);
     }
     if (is_time)
@@ -150,7 +152,7 @@ static void step(void *instance, const struct event *event, struct effects *effe
 
 static struct instant deadline(const void *instance) {
     const struct archivist *archivist = instance;
-    return archivist->due;
+    return instant_earlier(archivist->due, backup_job_deadline(archivist->job));
 }
 
 struct program archivist_program(struct archivist *archivist) {

@@ -1,6 +1,5 @@
 #include "harness/faults/backup_copy.h"
 
-#include "engine/cluster/backup_risk.h"
 #include "engine/data/backup_merge.h"
 #include "engine/data/entry_key.h"
 #include "engine/data/merkle.h"
@@ -36,7 +35,7 @@ struct judging {
     struct id_set live;
     const struct opened *last; /* that was read */
     struct node_set salvaged;  /* whose checkpoints have the present key in quarantine */
-    struct backup_risk risk;   /* all zero if no member is absent */
+    struct node_set absent;    /* members of which the backup has no checkpoint */
 };
 
 void backup_copy_deinit(struct backup_copy *copy) {
@@ -46,14 +45,9 @@ void backup_copy_deinit(struct backup_copy *copy) {
             buffer_deinit(&checkpoint->contents.items[j]);
         LIST_DEINIT(&checkpoint->contents);
         LIST_DEINIT(&checkpoint->files);
-        buffer_deinit(&checkpoint->map);
         buffer_deinit(&checkpoint->knowledge);
-        buffer_deinit(&checkpoint->statement);
     }
     LIST_DEINIT(&copy->checkpoints);
-    cluster_map_destroy(copy->map);
-    copy->map = NULL;
-    copy->absent = (struct node_set){0};
 }
 
 /* --- a store in memory ------------------------------------------------------------------------ */
@@ -108,6 +102,21 @@ static bool open_checkpoint(struct opened *opened, uint32_t trees) {
     return opened->has_quarantine ||
            backup_knowledge_decode(buffer_bytes(&opened->checkpoint->knowledge), opened->known,
                                    trees);
+}
+
+static void close_checkpoint(struct opened *opened) {
+    store_destroy(opened->store);
+    effects_deinit(&opened->effects);
+    memory_release(opened->known);
+}
+
+bool backup_copy_has_quarantine(const struct backup_copy *copy,
+                                const struct copied_checkpoint *checkpoint) {
+    struct opened opened = {.checkpoint = checkpoint};
+    (void)open_checkpoint(&opened,
+                          MAP_CLASSES_MAX * cluster_map_contents(copy->map)->partition_count);
+    close_checkpoint(&opened);
+    return opened.has_quarantine;
 }
 
 /* --- keys ------------------------------------------------------------------------------------- */
@@ -230,22 +239,17 @@ static bool is_damaged(const struct judging *judging, const struct history *hist
            (lost > 0 && truth_have_last_copies(history, key, harmed, span));
 }
 
-/* As the tool does. A member's last checkpoint counts. */
-static void judge_risk(struct judging *judging, const struct backup_copy *copy) {
-    const struct map_contents *map = judging->map;
-    struct backup_witness *witnesses = memory_allocate_zeroed(map->member_count, sizeof *witnesses);
-    for (uint32_t i = 0; i < map->member_count; i++)
-        witnesses[i].is_absent = !map_member_is_absent(&map->members[i]);
-    for (uint32_t i = 0; i < judging->count; i++) {
-        const struct copied_checkpoint *checkpoint = judging->opened[i].checkpoint;
-        struct backup_witness *witness = &witnesses[checkpoint->member];
-        *witness = (struct backup_witness){.map = buffer_bytes(&checkpoint->map),
-                                           .knowledge = buffer_bytes(&checkpoint->knowledge)};
-        if (!judging->opened[i].has_quarantine)
-            witness->statement = buffer_bytes(&checkpoint->statement);
+/* By what the backup holds, and not by what its command says. */
+static struct node_set find_absent(const struct backup_copy *copy, const struct history *history) {
+    const struct map_contents *map = cluster_map_contents(copy->map);
+    struct node_set absent = {0};
+    for (uint32_t i = 0; i < map->member_count; i++) {
+        if (!map_member_is_absent(&map->members[i]))
+            node_set_add(&absent, truth_node_of(history, map->members[i].id));
     }
-    judging->risk = backup_risk_judge(copy->map, witnesses);
-    memory_release(witnesses);
+    for (uint32_t i = 0; i < copy->checkpoints.count; i++)
+        node_set_put(&absent, copy->checkpoints.items[i].node, false);
+    return absent;
 }
 
 /* Faulty nodes have lost the maps that name those who joined. */
@@ -267,12 +271,13 @@ static bool is_promised(const struct judging *judging, const struct backup_copy 
     struct bytes text = buffer_bytes(&judging->key);
     if (has_forgotten_members(judging, history, span))
         return false;
-    if (node_set_is_empty(copy->absent))
+    if (node_set_is_empty(judging->absent))
         return true;
-    return !judging->risk.partitions[partition_of_slot(slot_of_key(text), map->partition_count)] &&
+    return (copy->marked == NULL ||
+            !copy->marked[partition_of_slot(slot_of_key(text), map->partition_count)]) &&
            !truth_backup_cannot_know(history, key,
                                      map_keyspace_of(map->keyspaces, map->keyspace_count, text),
-                                     node_set_count(copy->absent), span);
+                                     node_set_count(judging->absent), span);
 }
 
 static struct shown shown_by(const struct judging *judging, const struct history *history,
@@ -344,10 +349,9 @@ bool backup_copy_judge(const struct backup_copy *copy, struct history *history,
         judging->last = opened;
         is_sound = open_checkpoint(opened, MAP_CLASSES_MAX * judging->map->partition_count);
     }
-    if (is_sound && !node_set_is_empty(copy->absent))
-        judge_risk(judging, copy);
-    if (judging->risk.count > 0)
-        oracle_check_backup_risk(history, judging->map, copy->absent, judging->risk.partitions,
+    judging->absent = find_absent(copy, history);
+    if (is_sound && copy->marked != NULL)
+        oracle_check_backup_risk(history, judging->map, judging->absent, copy->marked,
                                  (struct span){copy->began.nanoseconds, now.nanoseconds});
     /* As an operator does: verify first, and rely only on what has passed. */
     is_sound = is_sound &&
@@ -357,14 +361,10 @@ bool backup_copy_judge(const struct backup_copy *copy, struct history *history,
     if (!is_sound)
         blame_unreadable(history, judging->last->checkpoint->node, now);
     history->figures[FIGURE_BACKUPS_WITHOUT_MEMBERS] +=
-        is_sound && !node_set_is_empty(copy->absent);
-    history->figures[FIGURE_BACKUPS_AT_RISK] += is_sound && judging->risk.count > 0;
-    backup_risk_deinit(&judging->risk);
-    for (uint32_t i = 0; i < judging->count; i++) {
-        store_destroy(judging->opened[i].store);
-        effects_deinit(&judging->opened[i].effects);
-        memory_release(judging->opened[i].known);
-    }
+        is_sound && !node_set_is_empty(judging->absent);
+    history->figures[FIGURE_BACKUPS_AT_RISK] += is_sound && copy->marked != NULL;
+    for (uint32_t i = 0; i < judging->count; i++)
+        close_checkpoint(&judging->opened[i]);
     arena_deinit(&judging->values);
     backup_merge_deinit(&judging->merge);
     buffer_deinit(&judging->key);

@@ -13,16 +13,17 @@
 #include "harness/judge/history.h"
 
 struct copied_checkpoint {
-    uint32_t node, member; /* `member` is the node's place in the map */
-    struct buffer map, knowledge, statement;
+    uint32_t node;
+    struct buffer knowledge;
     LIST_OF(struct file_entry) files;
-    LIST_OF(struct buffer) contents; /* of the files that were begun, in their order */
+    LIST_OF(struct buffer) contents; /* of the files, in their order */
+    uint32_t verified;               /* so many of the files */
 };
 
 struct backup_copy {
     struct instant began;
-    struct cluster_map *map;
-    struct node_set absent; /* members that did not answer */
+    const struct cluster_map *map;
+    const bool *marked; /* for each partition, whether the backup calls it at risk; null: none */
     LIST_OF(struct copied_checkpoint) checkpoints;
 };
 
@@ -30,6 +31,9 @@ struct backup_copy {
  * when a checkpoint cannot be read, which only harm to its node's disk excuses. */
 MUST_USE bool backup_copy_judge(const struct backup_copy *copy, struct history *history,
                                 struct instant now);
+bool backup_copy_has_quarantine(const struct backup_copy *copy,
+                                const struct copied_checkpoint *checkpoint);
+/* Removes the checkpoints. */
 void backup_copy_deinit(struct backup_copy *copy);
 
 #endif

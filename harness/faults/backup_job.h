@@ -1,10 +1,5 @@
-/* backup_job: takes a backup of the serving cluster in the steps of `dunlin backup create`, and has
- * it judged. It runs on the archivist's host.
- *
- *     DMAP --> INFO of each member --> DBACKUP BEGIN on those with hints, then on all --> READ
- *
- * A member that gives no INFO is left out, as with --allow-risk. Later, an error, a closed link or
- * a long silence ends the job without a backup.
+/* backup_job: runs `dunlin backup create --allow-risk` with memory as its target, and has the
+ * backup judged. It runs on the archivist's host.
  *
  *     backup_job_ask(job, node);
  *     backup_job_step(job, event, effects);       // for every event of the host
@@ -12,14 +7,17 @@
 #ifndef DUNLIN_HARNESS_BACKUP_JOB_H
 #define DUNLIN_HARNESS_BACKUP_JOB_H
 
+#include "harness/clients/simulated_tool.h"
 #include "harness/judge/history.h"
 
 struct backup_job;
 
-struct backup_job *backup_job_create(const struct world *world, struct history *history);
+struct backup_job *backup_job_create(struct world *world, struct history *history,
+                                     struct tool_watch watch);
 void backup_job_destroy(struct backup_job *job);
 /* The node gives the map. Ignored while a backup is under way. */
 void backup_job_ask(struct backup_job *job, uint32_t node);
 void backup_job_step(struct backup_job *job, const struct event *event, struct effects *effects);
+struct instant backup_job_deadline(const struct backup_job *job);
 
 #endif

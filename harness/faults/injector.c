@@ -18,6 +18,8 @@ struct injector *injector_create(const struct scenario *scenario, struct world *
     injector->history = history;
     injector->samples = samples;
     injector->host_count = scenario_host_count(scenario);
+    injector->tools = operator_tools_create(scenario, world, injector_tool_watch(injector));
+    world_stream(world, 0, "tool kills", &injector->tool_kills);
     injector->effects = calloc(scenario->fault_count + 1, sizeof *injector->effects);
     CHECK(injector->effects != NULL);
     for (uint32_t i = 0; i < scenario->cluster.node_count; i++) {
@@ -35,6 +37,7 @@ struct injector *injector_create(const struct scenario *scenario, struct world *
 void injector_destroy(struct injector *injector) {
     if (injector == NULL)
         return;
+    operator_tools_destroy(injector->tools);
     archivist_destroy(injector->archivist);
     mover_destroy(injector->mover);
     impostor_destroy(injector->impostor);
@@ -45,8 +48,10 @@ void injector_destroy(struct injector *injector) {
     LIST_DEINIT(&injector->holds);
     free(injector->effects);
     for (uint32_t i = 0; i < injector->scenario->cluster.node_count; i++) {
-        buffer_deinit(&injector->nodes[i].description);
-        seen_losses_deinit(&injector->nodes[i].seen);
+        for (uint32_t tool = 0; tool < TOOLS_THAT_ACCEPT; tool++) {
+            seen_losses_deinit(&injector->nodes[i].known[tool].described);
+            seen_losses_deinit(&injector->nodes[i].known[tool].accepted);
+        }
     }
     memory_release(injector->nodes);
     free(injector);
@@ -217,7 +222,7 @@ static void end_wrong_trees(struct wrong_trees *trees) {
 
 void injector_end_all(struct injector *injector) {
     const struct scenario *scenario = injector->scenario;
-    injector->holds.count = 0;
+    injector->holds.count = injector->tool_kills_due = 0;
     injector_heal(injector, NULL);
     injector_give_disks_back(injector);
     if (injector->impostor != NULL)

@@ -10,6 +10,7 @@
 #ifndef DUNLIN_HARNESS_INJECTOR_H
 #define DUNLIN_HARNESS_INJECTOR_H
 
+#include "harness/faults/operator_tools.h"
 #include "harness/faults/schedule.h"
 #include "harness/judge/oracles/oracle.h"
 
@@ -24,6 +25,9 @@ void injector_destroy(struct injector *injector);
 void injector_watch_settings(struct injector *injector, void *context,
                              void (*change)(void *context, uint32_t node,
                                             const struct scenario_cluster *cluster));
+/* For every simulated command: the injector judges what it accepts, and may kill it. */
+struct tool_watch injector_tool_watch(struct injector *injector);
+struct operator_tools *injector_tools(const struct injector *injector);
 /* Who changes the cluster's map for faults that do so. */
 /* All ADMINISTRATORS of them, and what they share. */
 void injector_meet_administrators(struct injector *injector,

@@ -241,6 +241,9 @@ static const char *why_in_vain(const struct injector *injector, uint32_t index) 
         effect->until > effect->from ? effect->mishaps_after : count_mishaps(injector, index);
     if (needs_mishap(injector, index) && mishaps == effect->mishaps_before)
         return "it struck no operation";
+    if (injector->scenario->faults[index].kind == FAULT_KILL_TOOL &&
+        injector->history->figures[FIGURE_TOOLS_KILLED] == 0)
+        return "it struck no command of the operator";
     return misses_load(injector, index) ? "no client was active meanwhile" : NULL;
 }
 

@@ -62,6 +62,7 @@ void injector_prepare_start(struct injector *injector, uint32_t node, struct nod
                             struct member_config *members) {
     injector_give_secrets(injector, node, config);
     config->protocol_newest = injector->nodes[node].has_old_program ? PEER_PROTOCOL_OLDEST : 0;
+    config->release = injector_release_lines(injector, node);
     injector->nodes[node].was_outdated = false;
     injector_give_mark(injector, node, config);
     if (injector->mover == NULL)

@@ -33,6 +33,15 @@ struct known_identity {
     bool is_on_old_disk; /* one had it while the cluster had another */
 };
 
+/* The administrators' forced maps, and `accept-loss`. */
+enum { TOOLS_THAT_ACCEPT = TOOL_OF_LOSSES + 1 };
+
+/* What a node had lost when one tool asked. The node keeps an acceptance, and may use it later. */
+struct known_losses {
+    struct seen_losses described, accepted;
+    bool is_described; /* since the tool's last acceptance */
+};
+
 struct injector {
     const struct scenario *scenario;
     struct world *world;
@@ -52,6 +61,10 @@ struct injector {
     struct impostor *impostor;
     struct stalled_readers *readers; /* null: no fault needs them */
     struct joiners *joiners;         /* the same */
+    struct operator_tools *tools;
+    uint32_t tool_kills_due;
+    struct prng tool_kills;
+    struct instant accepts_again_at; /* The operator waits a moment after each `accept-loss`. */
     bool was_moving; /* at the last look the mover was busy */
     struct {
         const struct node_config *config;
@@ -79,8 +92,7 @@ struct injector {
         bool has_mark, snapshot_has_mark, awaits_mark; /* injector_founding.c */
         bool gives_up;                /* injector_lost_keys.c; and since when it has waited: */
         struct instant waits_since;
-        struct buffer description; /* of its losses, which the operator's acceptance carries */
-        struct seen_losses seen;
+        struct known_losses known[TOOLS_THAT_ACCEPT];
     } * nodes;
     struct instant secret_added_at; /* by any node, last */
     char secret_texts[SECRETS_MAX][SECRET_TEXT_SIZE];
@@ -121,6 +133,10 @@ void injector_found_anew(struct injector *injector);
 
 /* injector_lost_keys.c */
 void injector_give_up_lost_keys(struct injector *injector);
+void injector_hear_of_losses(struct injector *injector, const struct tool_exchange *exchange);
+
+/* injector_tools.c */
+void injector_kill_tool(struct injector *injector, const struct action *action);
 
 /* injector_aftermath.c: what outlasts a fault. */
 /* After each action. */
@@ -164,6 +180,8 @@ void injector_empty_refused_disks(struct injector *injector);
 /* injector_programs.c */
 void injector_install(struct injector *injector, const struct action *action, uint32_t node);
 void injector_raise_version(struct injector *injector, const struct action *action);
+/* What the node's program says of itself in INFO, as far as the operator's commands read it. */
+struct bytes injector_release_lines(const struct injector *injector, uint32_t node);
 /* For a node that has halted. True when it is started again, because it has a newer program. */
 bool injector_restart_outdated(struct injector *injector, uint32_t node);
 

@@ -63,6 +63,15 @@ void injector_heal(struct injector *injector, const struct action *action) {
 static const struct link_settings GOOD_LINK = {
     .latency = {.kind = DISTRIBUTION_CONSTANT, .low = 100000}};
 
+/* An administrator works beside a node, and so do its commands. */
+static const struct link_settings SHORT_LINK = {
+    .latency = {.kind = DISTRIBUTION_CONSTANT, .low = 20000}};
+
+static bool is_administrator(const struct scenario *scenario, uint32_t host) {
+    return host - scenario_first_administrator(scenario) < ADMINISTRATORS &&
+           scenario_has_administrators(scenario);
+}
+
 /* Null: a client that stands nowhere. */
 static const char *datacentre_of(const struct scenario *scenario, uint32_t host) {
     uint32_t nodes = scenario->cluster.node_count;
@@ -83,7 +92,7 @@ const struct link_settings *injector_configured_link(const struct scenario *scen
     const struct scenario_cluster *cluster = &scenario->cluster;
     uint32_t judges = cluster->node_count + scenario_client_count(scenario);
     if (from >= judges || to >= judges)
-        return &GOOD_LINK;
+        return is_administrator(scenario, from > to ? from : to) ? &SHORT_LINK : &GOOD_LINK;
     if (scenario->measured_links != NULL && from < cluster->node_count && to < cluster->node_count)
         return &scenario->measured_links[from * cluster->node_count + to];
     const char *there = datacentre_of(scenario, from), *here = datacentre_of(scenario, to);

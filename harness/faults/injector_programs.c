@@ -1,5 +1,6 @@
 /* Which program each node has installed: this one, or an old one, which is this engine held to the
  * last release's version. A change counts from the node's next start. */
+#include "engine/cluster/peer_message.h"
 #include "harness/faults/injector_internal.h"
 
 static void apply_to(struct injector *injector, enum action_kind kind, uint32_t node) {
@@ -13,6 +14,12 @@ void injector_install(struct injector *injector, const struct action *action, ui
     /* A process that was paused when it should have stopped has not heard of it. */
     if (injector->paused[node])
         apply_to(injector, ACT_KILL, node);
+}
+
+struct bytes injector_release_lines(const struct injector *injector, uint32_t node) {
+    static_assert(PEER_PROTOCOL_OLDEST == 13 && PEER_PROTOCOL_VERSION == 14, "the texts below");
+    return bytes_of_text(injector->nodes[node].has_old_program ? "format_peer_protocol:13\r\n"
+                                                               : "format_peer_protocol:14\r\n");
 }
 
 void injector_raise_version(struct injector *injector, const struct action *action) {

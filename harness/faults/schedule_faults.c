@@ -258,6 +258,10 @@ static void plan_raise_version(struct planner *planner, const struct fault_insta
     planner_add(planner, instance, instance->at, ACT_RAISE_VERSION);
 }
 
+static void plan_kill_tool(struct planner *planner, const struct fault_instance *instance) {
+    planner_add(planner, instance, instance->at, ACT_KILL_TOOL);
+}
+
 static void plan_audit(struct planner *planner, const struct fault_instance *instance) {
     planner_add(planner, instance, instance->at, ACT_AUDIT);
 }

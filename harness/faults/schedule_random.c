@@ -202,7 +202,7 @@ void planner_expand_random(struct planner *planner, const struct scenario_fault 
     enum fault_kind kinds[FAULT_KINDS];
     uint32_t kind_count = 0;
     for (uint32_t i = 0; i < FAULT_KINDS; i++) {
-        if ((fault->kinds >> i & 1) != 0)
+        if (fault_has((enum fault_kind)i, IS_DRAWN) && (fault->kinds >> i & 1) != 0)
             kinds[kind_count++] = (enum fault_kind)i;
     }
     draw.victims = schedule_fewest_copies(planner->scenario) - 1;

@@ -113,23 +113,13 @@ static void add_newcomer(struct command_line *command, const struct real *real, 
     }
 }
 
-/* The command finds a keyspace by its name, and a scenario by its prefix. */
 static void add_keyspace(struct command_line *command, const struct real *real,
-                         const struct keyspace_config *keyspace) {
-    uint32_t count;
-    const struct keyspace_config *all =
-        map_target_keyspaces(cluster_map_contents(real->map), &count);
-    const struct keyspace_config *present = map_keyspace_at(all, count, keyspace_scope(keyspace));
-    struct bytes name = keyspace_compare(present, keyspace) == 0 ? present->name : keyspace->name;
-    struct buffer value = {0};
-    command_add(command, "%.*s", (int)name.size, (const char *)name.data);
-    for (uint32_t i = 0; i < KEYSPACE_TABLE.count; i++) {
-        buffer_clear(&value);
-        keyspace_append_value(&value, &KEYSPACE_TABLE.rows[i], keyspace);
-        buffer_put_u8(&value, 0);
-        command_add(command, "%s=%s", KEYSPACE_TABLE.rows[i].key, (const char *)value.data);
-    }
-    buffer_deinit(&value);
+                         const struct order *order) {
+    struct word_list words = {0};
+    administrator_spell_keyspace(real->admin.ordered_by, order, real->map, &words);
+    for (uint32_t i = 0; i < words.count; i++)
+        command_add(command, "%s", words.items[i]);
+    word_list_deinit(&words);
 }
 
 static void spell(struct command_line *command, const struct real *real,
@@ -153,7 +143,7 @@ static void spell(struct command_line *command, const struct real *real,
     if (order->kind == MAP_ADD || order->kind == MAP_REPLACE)
         add_newcomer(command, real, order->node);
     else if (order->kind == MAP_KEYSPACE)
-        add_keyspace(command, real, &order->cluster->keyspaces[order->keyspace]);
+        add_keyspace(command, real, order);
     else
         command_add(command, "%s", real->nodes[order->node].name);
     if (order->kind == MAP_WEIGHT)
@@ -194,23 +184,6 @@ static void spell_force_out(struct command_line *command, const struct real *rea
         command_add(command, "--move-to=%s", heir);
 }
 
-/* The command refuses what would change nothing, such as a second try whose first had worked. */
-static bool is_in_force(const struct real *real, const struct order *order) {
-    const struct map_contents *map = cluster_map_contents(real->map);
-    uint32_t count;
-    const struct keyspace_config *all = map_target_keyspaces(map, &count);
-    if (order->kind == MAP_KEYSPACE) {
-        const struct keyspace_config *wanted = &order->cluster->keyspaces[order->keyspace];
-        return keyspace_configs_are_equal(map_keyspace_at(all, count, keyspace_scope(wanted)),
-                                          wanted);
-    }
-    uint16_t place = cluster_map_find(real->map, truth_id_of(real->run->history, order->node));
-    if (order->kind == MAP_PLACE && place != MAP_MEMBER_NONE)
-        return bytes_equal(map->members[place].rack, bytes_of_text(order->rack));
-    return order->kind == MAP_WEIGHT && place != MAP_MEMBER_NONE &&
-           map->members[place].weight == order->weight;
-}
-
 /* False when there is nothing to do now. A plan is left by a command that broke off. */
 static bool choose_command(struct real *real, struct command_line *command) {
     struct real_operator *admin = &real->admin;
@@ -236,7 +209,7 @@ static bool choose_command(struct real *real, struct command_line *command) {
         buffer_deinit(&problem);
         return true;
     }
-    if (is_in_force(real, order)) {
+    if (order->upgrade_tries == 0 && administrator_order_is_in_force(administrator, real->map)) {
         administrator_hear(administrator, true, (struct bytes){0});
         return false;
     }

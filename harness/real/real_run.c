@@ -149,7 +149,7 @@ static void pause_clients(struct real *real, bool are_paused) {
     struct world *world = real->run->world;
     uint32_t count = world_host_count(world);
     if (!are_paused && real->run->roll != NULL)
-        count -= ADMINISTRATORS;
+        count = scenario_first_administrator(real->scenario);
     for (uint32_t host = real->scenario->cluster.node_count; host < count; host++) {
         if (world_host_is_up(world, host))
             (are_paused ? world_pause_host : world_resume_host)(world, host);

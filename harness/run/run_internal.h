@@ -130,6 +130,9 @@ struct run {
     struct left_hints left_hints;
     struct health_promise promise;
     uint64_t waits_since;     /* of an `await_health`; 0: none waits */
+    /* When its last command began, the faults by then, and whether the map could not change. */
+    uint64_t checked_at, faults_at_check;
+    bool was_stuck_at_check;
     struct mark_log mark_log; /* of the step that is under way; all nodes share the log */
     /* Each watcher's state. Only the watcher's file defines the type, except for `decisions`. */
     struct run_marks *marks;
@@ -193,6 +196,7 @@ struct node *run_any_member(const struct run *run);
 /* The index in the scenario of a member that the ring counts. */
 uint32_t run_node_of_member(const struct run *run, const struct node *node, uint32_t member);
 struct administrator_view run_view_of_members(struct run *run);
+bool run_map_is_stuck(const struct run *run);
 /* Tells the administrators whether only a forced map can follow. */
 void run_watch_voters(struct run *run);
 /* Counts a move or a stop that is under way, up to now. */

@@ -32,14 +32,21 @@ uint32_t scenario_host_count(const struct scenario *scenario) {
     return scenario->cluster.node_count + scenario_client_count(scenario) + 2 +
            scenario_has_archivist(scenario) + (scenario_has_mover(scenario) ? 2 : 0) +
            scenario_has_readers(scenario) + scenario_has_joiners(scenario) +
-           (scenario_has_administrators(scenario) ? ADMINISTRATORS : 0);
+           (scenario_has_administrators(scenario) ? ADMINISTRATORS : 0) + 1;
+}
+
+uint32_t scenario_first_administrator(const struct scenario *scenario) {
+    return scenario_host_count(scenario) - 1 - ADMINISTRATORS;
 }
 
 /* Whether one of its faults has the trait, or may draw one that has. */
 static bool has_fault_that(const struct scenario *scenario, enum fault_trait trait) {
     uint64_t kinds = 0;
-    for (uint32_t i = 0; i < scenario->fault_count; i++)
-        kinds |= 1ull << scenario->faults[i].kind | scenario->faults[i].kinds;
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
+        if (fault_has(scenario->faults[i].kind, trait))
+            return true;
+        kinds |= scenario->faults[i].kinds;
+    }
     for (; kinds != 0; kinds &= kinds - 1) {
         if (fault_has((enum fault_kind)__builtin_ctzll(kinds), trait))
             return true;
@@ -86,13 +93,14 @@ void scenario_host_name(const struct scenario *scenario, uint32_t host,
         }
         host -= scenario->groups[i].count;
     }
-    static const char *const LAST[] = {"inspector",      "visitor",       "archivist",
-                                       "mover",          "impostor",      "stalled_readers",
-                                       "joiners",        "administrator1", "administrator2"};
+    static const char *const LAST[] = {
+        "inspector",       "visitor", "archivist",      "mover",          "impostor",
+        "stalled_readers", "joiners", "administrator1", "administrator2", "operator_tools"};
     host += host >= 2 && !scenario_has_archivist(scenario);
     host += host >= 3 && !scenario_has_mover(scenario) ? 2 : 0;
     host += host >= 5 && !scenario_has_readers(scenario);
     host += host >= 6 && !scenario_has_joiners(scenario);
+    host += host >= 7 && !scenario_has_administrators(scenario) ? ADMINISTRATORS : 0;
     snprintf(name, 2 * SCENARIO_NAME_MAX, "%s", LAST[host]);
 }
 

@@ -29,8 +29,8 @@ enum { HOST_SET_WORDS = WORLD_HOSTS_MAX / 64, HOST_MARKED = WORLD_HOSTS_MAX - 1 
 enum { HOST_SENDER = HOST_MARKED - 1 }; /* the same for "sender" */
 enum { HOST_MASTER = HOST_SENDER - 1 }; /* ... and for "master", until the fault begins */
 
-/* Besides nodes and clients, a run has eight hosts at most: see scenario_host_count(). */
-static_assert(SCENARIO_NODES_MAX + SCENARIO_CLIENTS_MAX + 8 <= HOST_MASTER, "every host fits");
+/* Besides nodes and clients, a run has twelve hosts at most: see scenario_host_count(). */
+static_assert(SCENARIO_NODES_MAX + SCENARIO_CLIENTS_MAX + 12 <= HOST_MASTER, "every host fits");
 
 struct host_set {
     uint64_t words[HOST_SET_WORDS];
@@ -53,8 +53,10 @@ enum { ADMINISTRATORS = 2 };
 
 uint32_t scenario_client_count(const struct scenario *scenario);
 /* Nodes, clients, the inspector, the visitor; then, if any, the archivist, the mover and the
- * impostor, the stalled readers, the joiners, and the administrators. */
+ * impostor, the stalled readers, the joiners, and the administrators. The last host has the
+ * operator's tools. */
 uint32_t scenario_host_count(const struct scenario *scenario);
+uint32_t scenario_first_administrator(const struct scenario *scenario);
 /* The first that asks Sentinel for its node; UINT32_MAX: none does. */
 uint32_t scenario_sentinel_client(const struct scenario *scenario);
 /* Whether checkpoints are taken or restored. */
@@ -66,7 +68,7 @@ bool scenario_has_readers(const struct scenario *scenario);
 bool scenario_has_joiners(const struct scenario *scenario);
 /* Whether peers prove a secret. */
 bool scenario_has_secret(const struct scenario *scenario);
-/* Whether the cluster's map is changed; then the last hosts are the administrators'. */
+/* Whether the cluster's map is changed; then the administrators have hosts. */
 bool scenario_has_administrators(const struct scenario *scenario);
 /* Writes the host's name, zero-terminated. */
 void scenario_host_name(const struct scenario *scenario, uint32_t host,

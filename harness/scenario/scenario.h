@@ -88,6 +88,7 @@ struct scenario_cluster {
     /* a key has no more copies than there are machines, whatever n says */
     uint32_t machine_count;
     bool forms_first;            /* timed faults wait until the cluster has formed */
+    bool has_patient_operator;   /* its commands wait for silent nodes as long as real ones */
     bool has_flow_control;       /* sim/client_line.h */
     struct scenario_node *nodes; /* owned by the scenario */
     struct keyspace_config keyspaces[NODE_KEYSPACES_MAX];

@@ -362,6 +362,8 @@ struct scenario_cluster *scenario_change_cluster(struct loader *loader, const ch
         loader_refuse(loader, "", "work_cost and flow_control are no settings of a node");
     if (changes->forms_first != NULL)
         loader_refuse(loader, "forms_first", "belongs to the scenario's own cluster");
+    if (changes->patient_operator != NULL)
+        loader_refuse(loader, "patient_operator", "belongs to the scenario's own cluster");
     if (changes->checks_strict != NULL)
         loader_refuse(loader, "checks_strict", "belongs to the scenario's own cluster");
     if (changes->config != NULL || changes->names_count > 0)
@@ -450,6 +452,7 @@ void scenario_load_cluster(struct loader *loader, const struct scenario_file *fi
     name_nodes(scenario);
     cluster->forms_first = cluster->has_flow_control = true;
     if (from != NULL) {
+        cluster->has_patient_operator = from->patient_operator != NULL && *from->patient_operator;
         if (from->forms_first != NULL)
             cluster->forms_first = *from->forms_first;
         if (from->flow_control != NULL)

@@ -108,7 +108,8 @@ static void load_random(struct loader *loader, const struct fault_file *file,
             loader_choice(loader, "kinds", file->kinds[i], FAULT_WORDS, FAULT_PARTITION);
         if (!fault_has(kind, IS_DRAWN))
             loader_refuse(loader, "kinds", "'%s' cannot be drawn at random", FAULT_WORDS[kind]);
-        fault->kinds |= (uint64_t)1 << kind;
+        else
+            fault->kinds |= (uint64_t)1 << kind;
     }
     if ((fault->kinds >> FAULT_DISK & 1) != 0 && file->disk == NULL)
         loader_refuse(loader, "kinds", "disk needs the key disk: what a drawn disk is like");

@@ -143,6 +143,7 @@ enum text_form {
     X(S, SWITCH, flow_control)                                                                     \
     X(S, SWITCH, checks_strict)                                                                    \
     X(S, SWITCH, forms_first)                                                                      \
+    X(S, SWITCH, patient_operator)                                                                 \
     X(S, TABLE, struct general_texts general, GENERAL_SETTINGS, CLUSTER_FIELD, ANY_TEXT)           \
     X(S, TABLE, struct timing_texts timing, TIMING_SETTINGS, CLUSTER_FIELD, ANY_TEXT)
 

@@ -22,10 +22,13 @@ static bool leaves_data_alone(const struct scenario_fault *fault) {
                                                FAULT_CLOCK_FREEZE,
                                                FAULT_DATACENTRE_OUTAGE,
                                                FAULT_ROLLING_RESTART};
-    uint64_t kinds = fault->kind == FAULT_RANDOM ? fault->kinds : (uint64_t)1 << fault->kind;
-    for (size_t i = 0; i < sizeof HARMLESS / sizeof HARMLESS[0]; i++)
-        kinds &= ~((uint64_t)1 << HARMLESS[i]);
-    return kinds == 0 && !disk_settings_harm(&fault->disk);
+    uint64_t drawn = fault->kinds;
+    bool is_harmless = fault->kind == FAULT_RANDOM;
+    for (size_t i = 0; i < sizeof HARMLESS / sizeof HARMLESS[0]; i++) {
+        drawn &= ~((uint64_t)1 << HARMLESS[i]);
+        is_harmless |= fault->kind == HARMLESS[i];
+    }
+    return is_harmless && drawn == 0 && !disk_settings_harm(&fault->disk);
 }
 
 static bool may_walk(const struct client_group *group) {

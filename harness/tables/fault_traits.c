@@ -5,6 +5,10 @@
 #define FAULT_TRAITS(enumerator, name, needs, may, actions, traits) [FAULT_##enumerator] = (traits),
 static const unsigned TRAITS_OF_FAULTS[FAULT_KINDS] = {FAULTS(FAULT_TRAITS)};
 
+#define CHECK_DRAWN(enumerator, name, needs, may_have, actions, traits)                            \
+    static_assert(((traits) & IS_DRAWN) == 0 || FAULT_##enumerator < 64, "a bit of `kinds`");
+FAULTS(CHECK_DRAWN)
+
 #define ACTION_ROW(enumerator, function, undo, traits, sentence)                                   \
     [ACT_##enumerator] = {ACT_##undo, (traits)},
 static const struct {

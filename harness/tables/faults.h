@@ -35,7 +35,7 @@ enum fault_key {
 };
 
 enum fault_trait {
-    IS_DRAWN = 1 << 0,    /* `kind: random` may draw it */
+    IS_DRAWN = 1 << 0,    /* `kind: random` may draw it. Only the first 64 kinds can have this. */
     CAN_BE_REAL = 1 << 1, /* on real processes */
     IS_OUTAGE = 1 << 2,   /* its kill or loss of power is the fault, and not a preparation */
     ENDS_OTHERS = 1 << 3, /* it is meant to end what other faults began */
@@ -144,7 +144,8 @@ enum fault_trait {
       CAN_BE_REAL | NEVER_SEARCHED)                                                                \
     X(FORCE_OUT, force_out, KEY_NODES, 0, DO(LOSE), CAN_BE_REAL | NEEDS_ADMINISTRATOR)             \
     X(RANDOM, random, KEY_FOR | KEY_RANDOM, KEY_DISK | KEY_FILES | KEY_BITS, DRAWS,                \
-      CAN_BE_REAL | NEVER_SEARCHED)
+      CAN_BE_REAL | NEVER_SEARCHED)                                                                \
+    X(KILL_TOOL, kill_tool, 0, 0, PLAN(kill_tool), 0)
 
 enum fault_kind {
 #define FAULT_ENUMERATOR(enumerator, ...) FAULT_##enumerator,
@@ -186,6 +187,8 @@ enum action_trait {
       "puts the last checkpoint into {from}")                                                      \
     X(RAISE_VERSION, injector_raise_version, NONE, AT_ONCE | IS_PLANNED | ON_CLUSTER,              \
       "asks to raise the cluster's version")                                                       \
+    X(KILL_TOOL, injector_kill_tool, NONE, AT_ONCE | IS_PLANNED | ON_CLUSTER,                      \
+      "dooms one of the operator's next commands")                                                 \
     X(AUDIT, NULL, NONE, AT_ONCE | IS_PLANNED | ON_CLUSTER, "begins an audit of every key")        \
     X(LOSE_REPLY, NULL, NONE, AT_ONCE | IS_PLANNED | ON_CLUSTER, "loses a reply to {from}")        \
     X(REPLACE, change_pair, NONE, AT_ONCE | IS_PLANNED, "asks to replace {from} by {to}")          \

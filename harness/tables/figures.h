@@ -147,7 +147,8 @@
     X(BACKUPS_FAILED, backups_failed)                                                              \
     X(BACKUPS_WITHOUT_MEMBERS, backups_without_members)                                            \
     X(BACKUPS_AT_RISK, backups_at_risk)                                                            \
-    X(RESTORES, restores)
+    X(RESTORES, restores)                                                                          \
+    X(TOOLS_KILLED, tools_killed)
 
 enum figure {
 #define FIGURE_ENUMERATOR(enumerator, name) FIGURE_##enumerator,

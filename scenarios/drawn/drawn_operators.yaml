@@ -32,6 +32,7 @@ cluster:
   handoff_interval: 500ms
   anti_entropy_interval: {between: 1s..5s}
   restart_after_halt: 200ms
+  patient_operator: {one_of: [false, true]}
 clients:
   - {name: locker, count: 1, node: any, rate: 15, timeout: 700ms, key_prefix: "lock:", keys: 6, mix: {set: 2, get: 2, setnx: 1, remove: 1}}
   - {name: holder, count: 1, node: any, rate: 10, timeout: 700ms, key_prefix: "lease:", keys: 6, mix: {setnx: 4, cas: 2, delifeq: 1, remove: 1}}
@@ -39,4 +40,5 @@ clients:
   - {name: other, count: 1, node: any, rate: 4, timeout: 700ms, key_prefix: "other:", keys: {one_of: [8, 64]}, mix: {set: 2, get: 1}}
 faults:
   - {at: 1s, kind: procedures, how: {one_of: [kill, power]}}
+  - {one_of: [~, {repeat: 4, of: {at: {between: 1s..12s}, kind: kill_tool}}]}
 expect: {margins: checked}

@@ -86,29 +86,40 @@ bool look_is_linked(const struct look *look) {
 
 /* --- await_health ----------------------------------------------------------------------------- */
 
-/* Notes what the verdict has promised, so that the oracle `margins` can hold it to that. */
+static void check_map_can_change(struct run *run) {
+    if (run->was_stuck_at_check && run_map_is_stuck(run))
+        history_fail(run->history,
+                     VIOLATION(ORACLE_MARGINS, world_now(run->world),
+                               .rule = "health is found while the map cannot change"),
+                     "`health --wait` exits with 0, although most voters have lost their disks "
+                     "and the cluster map cannot change");
+}
+
+/* Notes what the command has promised, so that the oracle `margins` can hold it to that. A verdict
+ * counts only if no fault has begun since the command did. An operator also waits for the moves. */
 static bool finds_health(struct run *run) {
+    struct operator_tools *tools = injector_tools(run->injector);
+    uint64_t faults = run->history->figures[FIGURE_FAULTS];
+    struct health_verdict verdict;
     struct look look;
-    struct copies copies;
-    if (!look_take(&look, run) || !look_is_linked(&look) ||
-        node_moves(run->nodes[look.seed].node) || !look_at_copies(&look, &copies))
-        return false;
+    bool has_look = look_take(&look, run);
     const struct node *seed = run->nodes[look.seed].node;
-    struct health_promise promise = {
-        .serving = look.serving, .map = seed->map, .faults = run->history->figures[FIGURE_FAULTS]};
-    bool is_at_risk = false;
-    for (uint32_t i = 0; !is_at_risk && i < seed->keyspace_count; i++) {
-        struct keyspace_verdict verdict = {.config = seed->keyspaces[i].config};
-        verdict_judge(&verdict, &copies, FAILS_NODE);
-        const struct tolerance *now = verdict.now[FAILS_NODE];
-        is_at_risk = verdict_is_at_risk(&verdict, FAILS_NODE);
-        if (now[LOSES_READS].failures > 1 && now[LOSES_WRITES].failures > 1)
-            promise.keyspaces |= 1U << i;
+    if (operator_tools_are_checking(tools) || node_set_is_empty(look.serving) || node_moves(seed))
+        return false;
+    if (operator_tools_take_health(tools, &verdict) && verdict.may_lose_a_node &&
+        run->faults_at_check == faults && run->checked_at >= run->waits_since) {
+        check_map_can_change(run);
+        run->promise = (struct health_promise){.serving = look.serving,
+                                               .map = seed->map,
+                                               .faults = faults,
+                                               .keyspaces = has_look ? verdict.keyspaces : 0};
+        return true;
     }
-    copies_deinit(&copies);
-    if (!is_at_risk)
-        run->promise = promise;
-    return !is_at_risk;
+    run->checked_at = world_now(run->world).nanoseconds;
+    run->faults_at_check = faults;
+    run->was_stuck_at_check = run_map_is_stuck(run);
+    operator_tools_check_health(tools, look.seed);
+    return false;
 }
 
 static bool may_go_on(struct run *run) {

@@ -1,5 +1,5 @@
-/* run_health: the simulated cluster as `dunlin cluster health` would find it, and the fault
- * `await_health`, which holds later faults back until that command would succeed.
+/* run_health: the cluster as it truly is, for the oracles of what `dunlin cluster health` says; and
+ * the fault `await_health`, which runs that command, and holds later faults back until it succeeds.
  *
  *     struct look look;
  *     if (look_take(&look, run) && look_at_copies(&look, &copies)) ...

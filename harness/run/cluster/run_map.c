@@ -92,7 +92,7 @@ static const struct agreement *agreement_of(const struct run *run, uint32_t node
 /* Whether most of those who decide on the next map have lost their disks since they decided on this
  * one. Then only a forced map can follow. The founding map all founders together can change,
  * whatever disks they have. */
-static bool map_is_stuck(const struct run *run) {
+bool run_map_is_stuck(const struct run *run) {
     const struct node *member = run_any_member(run);
     const struct agreement *agreement = member == NULL ? NULL : node_agreement(member);
     const struct cluster_map *map = agreement == NULL ? NULL : agreement_map(agreement);
@@ -129,21 +129,13 @@ static void tell_newest_map(struct run *run) {
     roll_hear_newest(run->roll, agreement == NULL ? NULL : agreement_map(agreement));
 }
 
-/* The administrators force a map then. They ask each node for the life of its disk. */
+/* The administrators force a map then. */
 void run_watch_voters(struct run *run) {
-    uint64_t lives[SCENARIO_NODES_MAX] = {0};
     if (run->roll == NULL)
         return;
     if (roll_has_any_forced_out(run->roll))
         tell_newest_map(run);
-    bool is_stuck = map_is_stuck(run) || roll_awaits_force(run->roll);
-    for (uint32_t i = 0; is_stuck && i < run->scenario->cluster.node_count; i++) {
-        struct node_figures figures = {0};
-        if (run->nodes[i].node != NULL)
-            node_figures(run->nodes[i].node, &figures);
-        lives[i] = figures.map_life;
-    }
-    roll_note_stuck(run->roll, is_stuck ? lives : NULL);
+    roll_note_stuck(run->roll, run_map_is_stuck(run) || roll_awaits_force(run->roll));
 }
 
 /* A newcomer's partitions do not move before it is there, so they may rest for a moment. */

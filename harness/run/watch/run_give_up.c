@@ -1,12 +1,9 @@
-/* What the administrators learn before they give up a dead leaving node (engine/cluster/give_up.h).
- *
- * A member that the asked node calls dead counts as not answering, even if it is only cut off. One
- * that leaves already does so only when an operator's patience is over. */
+/* When the administrators repeat the removal of a dead leaving node, and whether a commit has been
+ * right to give one up (engine/cluster/give_up.h). */
 #include "harness/run/run_internal.h"
 
-#include "engine/cluster/give_up.h"
+#include "engine/cluster/map/cluster_map_change.h"
 #include "engine/node/core/core.h"
-#include "engine/node/replica/readiness.h"
 #include "harness/judge/claims/claims.h"
 #include "harness/judge/truth/truth_notes.h"
 #include "harness/judge/truth/uptime.h"
@@ -45,7 +42,7 @@ static bool is_dead_leaver(const struct run *run, uint32_t host) {
     return false;
 }
 
-/* If a node is down at its commit, the command itself waits until it is called dead. */
+/* A node that was down at its commit is given up as soon as it is called dead. */
 static bool has_lost_patience(void *context) {
     struct run *run = context;
     bool has = false;
@@ -60,52 +57,14 @@ static bool has_lost_patience(void *context) {
     return has;
 }
 
-static bool objects(struct node *node, uint64_t id) {
-    uint32_t member = member_of_id(node, id);
-    if (member == MEMBER_NONE || node_neighbour(node, member).is_reached)
-        return true;
-    struct buffer why = {0};
-    readiness_explain_need(node, member, &why);
-    bool needs = why.size > 0;
-    buffer_deinit(&why);
-    return needs;
-}
-
-static bool is_unneeded(const struct run *run, const struct give_up_survey *survey, uint64_t id) {
-    for (uint32_t i = 0; i < survey->answering.count; i++) {
-        uint32_t host = truth_node_of(run->history, survey->answering.items[i]);
-        if (objects(run->nodes[host].node, id))
-            return false;
-    }
-    return true;
-}
-
-static bool answers(const struct run *run, uint32_t asked, const struct map_member *member) {
-    uint32_t host = truth_node_of(run->history, member->id);
-    bool is_awaited = member->standing == STANDING_LEAVING && !is_long_dead(run, host);
-    return runs(run, host) && (is_awaited || !calls_dead(run, asked, member->id));
-}
-
-static void take_survey(const struct run *run, uint32_t asked, const struct map_contents *map,
-                        struct give_up_survey *survey) {
-    for (uint32_t i = 0; i < map->member_count; i++) {
-        const struct map_member *member = &map->members[i];
-        if (member->standing != STANDING_LOST && !map_member_is_absent(member) &&
-            answers(run, asked, member))
-            *LIST_ADD(&survey->answering) = member->id;
-    }
-    for (uint32_t i = 0; i < map->member_count; i++) {
-        uint64_t id = map->members[i].id;
-        if (!answers(run, asked, &map->members[i]) && calls_dead(run, asked, id) &&
-            is_unneeded(run, survey, id))
-            *LIST_ADD(&survey->unneeded) = id;
-    }
-}
-
-/* Notes which members `next` lets leave while they are down, and judges those that it gives up. In
- * the joint phase their data has been streamed. */
-static void note_commit(struct run *run, uint32_t asked, const struct map_contents *map,
-                        const struct cluster_map *next) {
+/* Judges the members that `next` gives up, unless it is forced. In the joint phase their data has
+ * been streamed. */
+static void note_proposal(void *context, uint32_t asked, const struct cluster_map *before,
+                          const struct cluster_map *next) {
+    struct run *run = context;
+    const struct map_contents *map = cluster_map_contents(before);
+    if (cluster_map_is_forced(before, next))
+        return;
     struct node_set given_up = {0};
     for (uint32_t i = 0; i < map->member_count; i++) {
         uint32_t host = truth_node_of(run->history, map->members[i].id);
@@ -123,18 +82,6 @@ static void note_commit(struct run *run, uint32_t asked, const struct map_conten
         claims_unneeded(run_following_claims(run), asked, given_up);
 }
 
-static struct cluster_map *commit(void *context, uint32_t asked, const struct cluster_map *map,
-                                  struct buffer *problem) {
-    struct run *run = context;
-    struct give_up_survey survey = {0};
-    take_survey(run, asked, cluster_map_contents(map), &survey);
-    struct cluster_map *next = give_up_commit(map, &survey, problem);
-    give_up_survey_deinit(&survey);
-    if (next != NULL)
-        note_commit(run, asked, cluster_map_contents(map), next);
-    return next;
-}
-
 /* An operator does not wait for the end of the load to give up destroyed nodes by force. */
 void run_watch_forcing(struct run *run) {
     if (run->roll != NULL && roll_awaits_force(run->roll))
@@ -142,5 +89,6 @@ void run_watch_forcing(struct run *run) {
 }
 
 struct administrator_view run_view_of_members(struct run *run) {
-    return (struct administrator_view){run, commit, has_lost_patience};
+    return (struct administrator_view){injector_tool_watch(run->injector), run, note_proposal,
+                                       has_lost_patience};
 }

@@ -206,6 +206,7 @@ static uint64_t count_samples(const struct run *run, enum figure figure,
     case FIGURE_INCREMENTS_RESENT:
     case FIGURE_SETTINGS_WITHOUT_EFFECT:
     case FIGURE_RESTORES:
+    case FIGURE_TOOLS_KILLED:
         return 1;
     case FIGURE_COUNT:
         break;

@@ -463,17 +463,20 @@ static const struct fault_case CASES[] = {
  * procedures_test.py. */
 static void each_kind_of_fault_takes_place_and_is_undone(void **state) {
     (void)state;
-    uint64_t tried = 1ull << FAULT_REWEIGH | 1ull << FAULT_JOIN | 1ull << FAULT_LEAVE |
-                     1ull << FAULT_LOSE | 1ull << FAULT_KEYSPACES | 1ull << FAULT_RAISE_VERSION |
-                     1ull << FAULT_AUDIT | 1ull << FAULT_TOLERABLE_LOSS | 1ull << FAULT_REPLACE |
-                     1ull << FAULT_ARRIVE | 1ull << FAULT_PLAN_LEAVE | 1ull << FAULT_LOSE_REPLY |
-                     1ull << FAULT_PLACE | 1ull << FAULT_AWAIT_HEALTH | 1ull << FAULT_PROCEDURES |
-                     1ull << FAULT_FORCE_OUT;
+    static const enum fault_kind ELSEWHERE[] = {
+        FAULT_REWEIGH,   FAULT_JOIN,          FAULT_LEAVE,      FAULT_LOSE,
+        FAULT_KEYSPACES, FAULT_RAISE_VERSION, FAULT_AUDIT,      FAULT_TOLERABLE_LOSS,
+        FAULT_REPLACE,   FAULT_ARRIVE,        FAULT_PLAN_LEAVE, FAULT_LOSE_REPLY,
+        FAULT_PLACE,     FAULT_AWAIT_HEALTH,  FAULT_PROCEDURES, FAULT_FORCE_OUT,
+        FAULT_KILL_TOOL};
+    bool is_tried[FAULT_KINDS] = {0};
+    for (size_t i = 0; i < sizeof ELSEWHERE / sizeof ELSEWHERE[0]; i++)
+        is_tried[ELSEWHERE[i]] = true;
     for (size_t i = 0; i < sizeof CASES / sizeof CASES[0]; i++) {
         fault_trial_run(&CASES[i], "{}");
-        tried |= 1ull << CASES[i].kind;
+        is_tried[CASES[i].kind] = true;
     }
-    assert_int_equal(tried, UINT64_MAX >> (64 - FAULT_KINDS));
+    assert_null(memchr(is_tried, false, sizeof is_tried));
 }
 
 static void data_centres_are_as_far_apart_as_the_scenario_says(void **state) {

@@ -250,12 +250,41 @@ static void a_planned_removal_holds_an_arrival_up_until_its_longest_fault_ends(v
     buffer_deinit(&problem);
 }
 
+/* Each seed kills at other steps. The sanitizers see whether a killed command frees its state. */
+static void a_change_is_made_however_often_its_commands_are_killed(void **state) {
+    (void)state;
+    struct buffer problem = {0};
+    struct scenario *scenario = scenario_load_bytes(
+        bytes_of_text("name: killed\n"
+                      "duration: 8s\n"
+                      "cluster: {nodes: 4, founders: 3, partitions: 64, keyspace: {n: 2}}\n"
+                      "faults:\n"
+                      "  - {at: 100ms, kind: kill_tool}\n"
+                      "  - {at: 100ms, kind: kill_tool}\n"
+                      "  - {at: 100ms, kind: join, nodes: n4}\n"),
+        "killed.yaml", &problem);
+    assert_non_null(scenario);
+    uint64_t kills = 0;
+    enum { SEEDS = 20 };
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        struct run *run = run_create(scenario, seed);
+        go_to(run, 8);
+        assert_in_range(partitions_of(run, "n4"), 31, 33);
+        kills += run->history->figures[FIGURE_TOOLS_KILLED];
+        run_destroy(run);
+    }
+    assert_in_range(kills, SEEDS, 2 * SEEDS);
+    scenario_destroy(scenario);
+    buffer_deinit(&problem);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(members_join_leave_and_get_other_weights_and_keyspaces_other_promises),
         cmocka_unit_test(a_new_node_takes_the_partitions_of_a_dead_one),
         cmocka_unit_test(moves_and_stops_are_timed_to_their_true_ends),
         cmocka_unit_test(a_newcomer_that_never_comes_holds_up_no_other),
+        cmocka_unit_test(a_change_is_made_however_often_its_commands_are_killed),
         cmocka_unit_test(a_planned_removal_holds_an_arrival_up_until_its_longest_fault_ends),
         cmocka_unit_test(a_lost_member_is_given_up_or_replaced),
         cmocka_unit_test(the_last_member_serves_although_a_removed_one_comes_back),

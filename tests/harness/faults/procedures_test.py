@@ -33,8 +33,8 @@ def time_of_last_fault(first, wait="{at: 1001ms, kind: await_health}"):
 
 
 class ProceduresTest(unittest.TestCase):
-    def test_a_healthy_cluster_is_not_waited_for(self):
-        self.assertEqual(time_of_last_fault("{at: 1s, kind: checkpoint, nodes: n1}"), 2)
+    def test_a_healthy_cluster_is_waited_for_only_while_the_command_looks(self):
+        self.assertEqual(time_of_last_fault("{at: 1s, kind: checkpoint, nodes: n1}"), 2.1)
 
     def test_a_cluster_at_risk_is_waited_for_until_the_time_is_over(self):
         self.assertEqual(time_of_last_fault("{at: 1s, kind: crash, nodes: n3}",

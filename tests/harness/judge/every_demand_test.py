@@ -245,7 +245,7 @@ ABOVE_ZERO = {
 ZERO = {"strict": "failures_when_calm keys_not_linearizable +searches_given_up +halts "
                   "+outdated_programs +unjudged_other_mode +unjudged_silent_loss "
                   "+unjudged_quorum_lost +unjudged_overruled +unjudged_other_command "
-                  "+unjudged_overlap",
+                  "+unjudged_overlap +tools_killed",
         "backups": "backups_failed"}
 
 

@@ -144,6 +144,8 @@ CHANGES = """
 - [clients.entry, clients.0, {}, {ramp_to: 9, stored: true}]
 - [clients.entry, clients.0, {clients: [{mix: {get: 1, set: 1}}]}, {keys_per_get: 3, keys_per_set: 3}]
 - [cluster, cluster, {faults: [{at: 0s, kind: crash, nodes: n1}]}, {forms_first: false}]
+- [cluster, cluster, {faults: [{at: 1s, for: 1s, kind: pause, nodes: n1}, {at: 1s, kind: leave, nodes: n1}],
+    cluster: {keyspace: {n: 2}}}, {patient_operator: true}]
 - [measured, measured, {measured: *measured}, {clients: {low: 3ms}, step_cost: {low: 30us},
     asking_cost: {low: 30us}, work_cost: {socket: 9us},
     links: [{nodes: [1, 2], latency: {low: 2ms}}],

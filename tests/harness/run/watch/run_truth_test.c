@@ -187,7 +187,7 @@ static void a_node_that_links_with_another_cluster_breaks_isolation(void **state
     struct run *run = run_create(scenario, 1);
     assert_true(run_go_to(run, (struct instant){duration_of_seconds(1).nanoseconds}));
     struct world *world = run_world(run);
-    uint32_t foreigner = world_host_count(world) - 1;
+    uint32_t foreigner = world_host_count(world) - 2; /* The last has the operator's tools. */
     world_crash_host(world, foreigner, CRASH_KILL);
     world_copy_disk(world, foreigner, world, 0);
     world_start_host(world, foreigner);
