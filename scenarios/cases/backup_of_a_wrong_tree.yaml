@@ -44,7 +44,7 @@ operations:
   - {at: 0, client: b1, remove: "ia:0"}
 faults:
   - {at: 1100ms, kind: wrong_tree, nodes: n2, for: 4210ms}
-  - {at: 5300ms, kind: backup, nodes: n2}
+  - {at: 5280ms, kind: backup, nodes: n2}
 expect:
   sample_every: 365ms
   progress_suffices: true

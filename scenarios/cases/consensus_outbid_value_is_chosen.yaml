@@ -4,7 +4,7 @@
 # - status == PEER_OVERTAKEN ? VOTE_OUTBID
 # + status == PEER_OVERTAKEN ? VOTE_NONE
 name: consensus_outbid_value_is_chosen
-seed_offset: 113987
+seed_offset: 114000
 duration: 3325983717ns
 converge_within: 576s
 cluster:

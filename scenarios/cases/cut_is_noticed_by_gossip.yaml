@@ -4,10 +4,11 @@
 # - found_dead_by(history, link->cut_at)
 # + 0
 name: cut_is_noticed_by_gossip
-seed_offset: 459561
+seed_offset: 459747
 duration: 9118890496ns
 converge_within: 354s
 cluster:
+  patient_operator: true
   nodes: 5
   node_settings:
     - {nodes: all, rack: r1}
@@ -59,9 +60,9 @@ faults:
     kind: keyspaces
     cluster: {keyspace: {n: 3, r: 2, w: 2, dw: 0, pr: 0, pw: 0, sloppy: false, strict: false}}
   - {at: 274032us, kind: join, nodes: n5}
-  - {at: 302273337ns, kind: join, nodes: n5}
+  - {at: 522273337ns, kind: join, nodes: n5}
   - {at: 521430496ns, kind: lose, nodes: n5}
-  - at: 521460496ns
+  - at: 261460496ns
     kind: keyspaces
     cluster:
       keyspaces:

@@ -4,7 +4,7 @@
 # - request->round.quorum.self_is_owner
 # + false
 name: drain_waits_for_its_forwarded_write
-seed_offset: 571208
+seed_offset: 571304
 cluster:
   checks_strict: false
   nodes: 3
@@ -115,43 +115,43 @@ faults:
         sloppy: false
         strict: true
         siblings: winner
-  - at: 4834ms
+  - at: 4838ms
     kind: partition
     groups: [marked, rest]
     for: 640ms
     when: {mark: paxos_map_chosen}
-  - at: 4940ms
+  - at: 4944ms
     kind: partition
     groups: [marked, rest]
     for: 480ms
     when: {mark: paxos_map_chosen}
-  - {at: 7342ms, kind: disk_wipe, nodes: n1, for: 760ms}
-  - {at: 7368ms, kind: stop, nodes: "n2 n3", for: 700ms}
-  - {at: 7396ms, kind: link, to: n1, from: all, for: 500ms, link: {flip: 1/4}}
-  - {at: 7418ms, kind: stop, nodes: n1, for: 102ms}
-  - {at: 7558ms, kind: link, from: n1, to: n3, for: 178ms, one_way: true, link: {flip: 1/4}}
-  - {at: 7564ms, kind: stop, nodes: n2, for: 74ms}
-  - {at: 7590ms, kind: stop, nodes: n3, for: 82ms}
-  - {at: 7738ms, kind: stop, nodes: marked, for: 200ms, when: {mark: write_forwarded}}
-  - {at: 7760ms, kind: cut, from: marked, to: all, when: {mark: read_repairs_first}}
-  - {at: 7790ms, kind: link, from: all, to: all, for: 740ms, link: {loss: 1/16}}
-  - at: 7820ms
+  - {at: 7346ms, kind: disk_wipe, nodes: n1, for: 760ms}
+  - {at: 7372ms, kind: stop, nodes: "n2 n3", for: 700ms}
+  - {at: 7400ms, kind: link, to: n1, from: all, for: 500ms, link: {flip: 1/4}}
+  - {at: 7422ms, kind: stop, nodes: n1, for: 102ms}
+  - {at: 7562ms, kind: link, from: n1, to: n3, for: 178ms, one_way: true, link: {flip: 1/4}}
+  - {at: 7568ms, kind: stop, nodes: n2, for: 74ms}
+  - {at: 7594ms, kind: stop, nodes: n3, for: 82ms}
+  - {at: 7742ms, kind: stop, nodes: marked, for: 200ms, when: {mark: write_forwarded}}
+  - {at: 7764ms, kind: cut, from: marked, to: all, when: {mark: read_repairs_first}}
+  - {at: 7794ms, kind: link, from: all, to: all, for: 740ms, link: {loss: 1/16}}
+  - at: 7824ms
     kind: disk
     nodes: all
     for: 220ms
     disk: {refusal: 1/1}
     when: {mark: read_repairs_first}
-  - at: 7914ms
+  - at: 7918ms
     kind: disk
     nodes: all
     for: 92ms
     disk: {refusal: 1/1}
     when: {mark: read_repairs_first}
-  - {at: 8098ms, kind: link, to: n1, from: n2, for: 440ms, one_way: true, link: {flip: 1/4}}
-  - {at: 8158ms, kind: stop, nodes: n3, for: 240ms}
-  - {at: 8418ms, kind: stop, nodes: n3, for: 240ms}
-  - {at: 8428ms, kind: cut, to: all, from: marked, when: {mark: read_repairs_first}}
-  - {at: 10s, kind: audit}
+  - {at: 8102ms, kind: link, to: n1, from: n2, for: 440ms, one_way: true, link: {flip: 1/4}}
+  - {at: 8162ms, kind: stop, nodes: n3, for: 240ms}
+  - {at: 8422ms, kind: stop, nodes: n3, for: 240ms}
+  - {at: 8432ms, kind: cut, to: all, from: marked, when: {mark: read_repairs_first}}
+  - {at: 10004ms, kind: audit}
 duration: 10800ms
 converge_within: 11m
 expect: {activity: off}

@@ -41,9 +41,9 @@ clients:
   - {name: b, count: 6, timeout: 1400ms, key_prefix: "yi:", keys: 200, context: last}
 operations:
   - {at: 100ms, client: a1, node: n4, read: "yi:28"}
-  - {at: 506810us, client: b3, node: n2, put: "yi:28", size: 6400}
-  - {at: 509ms, client: a1, node: n4, set: "yi:28", size: 6400}
-  - {at: 509ms, client: b3, node: n3, put: "yi:53", size: 6400}
+  - {at: 505810us, client: b3, node: n2, put: "yi:28", size: 6400}
+  - {at: 508ms, client: a1, node: n4, set: "yi:28", size: 6400}
+  - {at: 508ms, client: b3, node: n3, put: "yi:53", size: 6400}
 faults:
   - {at: 490ms, kind: leave, nodes: "n2 n3"}
 expect: {sample_every: 33ms, activity: off}

@@ -5,6 +5,7 @@
 # - if (roll_has_any_forced_out(run->roll)) tell_newest_map(run);
 # + if (false) tell_newest_map(run);
 name: forced_map_lost_by_all
+seed_offset: 1
 duration: 3s
 converge_within: 20s
 cluster:

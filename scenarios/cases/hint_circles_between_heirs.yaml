@@ -4,7 +4,7 @@
 # - && !handoff_at(node, owner)->pass.leaves_any
 name: hint_circles_between_heirs
 seed_offset: 9
-duration: 16s
+duration: 17s
 converge_within: 120s
 cluster:
   checks_strict: false
@@ -19,7 +19,7 @@ clients:
   - {count: 4, node: any, failover: true, retries: 2, rate: 80, start: 1s, keys: 60, mix: {set: 2, get: 2, put: 1, read: 1, remove: 1}}
   - {name: strict, count: 2, node: any, failover: true, rate: 40, start: 1s, keys: 10, key_prefix: "s:", mix: {set: 1, get: 2}}
 faults:
-  - {at: 2s, for: 14s, kind: random, every: 500ms..2s, kinds: [partition, crash, pause, cut, slow, flap, clock_step]}
+  - {at: 1997ms, for: 14s, kind: random, every: 500ms..2s, kinds: [partition, crash, pause, cut, slow, flap, clock_step]}
   - {at: 2s..3s, kind: join, nodes: n7}
   - {at: 4s..6s, kind: join, nodes: n6}
   - {at: 7s..9s, kind: leave, nodes: n1}

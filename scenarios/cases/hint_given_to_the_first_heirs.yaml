@@ -3,7 +3,7 @@
 # n5, and #1 of k945 has been synced on n2 n3 only
 # proof: tests/planted/hint_given_to_the_first_heirs.patch
 name: hint_given_to_the_first_heirs
-seed_offset: 71
+seed_offset: 78
 duration: 11937097251ns
 cluster:
   nodes: 5

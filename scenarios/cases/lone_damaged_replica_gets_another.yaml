@@ -55,34 +55,34 @@ clients:
   - {name: b, count: 6, timeout: 18ms, key_prefix: "gp:", keys: 20, context: none}
 operations:
   - {at: 203525us, client: a1, node: n2, read: "gp:17"}
-  - {at: 416790us, client: a2, node: n2, delete: "gp:5"}
-  - {at: 464902us, client: b5, node: n1, put: "gp:10", size: 400}
-  - {at: 696866752ns, client: a2, node: n1, put: "gp:10", size: 8192}
-  - {at: 769615714ns, client: a1, node: n2, put: "gp:3", size: 400}
+  - {at: 316790us, client: a2, node: n2, delete: "gp:5"}
+  - {at: 364902us, client: b5, node: n1, put: "gp:10", size: 400}
+  - {at: 596866752ns, client: a2, node: n1, put: "gp:10", size: 8192}
+  - {at: 669615714ns, client: a1, node: n2, put: "gp:3", size: 400}
 faults:
   - {at: 414890us, kind: join, nodes: n3}
   - at: 459160us
     kind: keyspaces
     cluster: {keyspace: {n: 2, r: 1, w: 1, dw: 0, pr: 0, pw: 1, sloppy: true, strict: false}}
   - {at: 522820us, kind: leave, nodes: "n1 n2"}
-  - {at: 792ms, kind: disk_snapshot, nodes: n5, for: 181900us}
-  - {at: 1157ms, kind: crash, nodes: n2, for: 403400us, how: power}
-  - {at: 1622820us, kind: partition, for: 3750ms, groups: [n2, n3], one_way: true}
-  - at: 1751530us
+  - {at: 692ms, kind: disk_snapshot, nodes: n5, for: 181900us}
+  - {at: 1057ms, kind: crash, nodes: n2, for: 403400us, how: power}
+  - {at: 1522820us, kind: partition, for: 3750ms, groups: [n2, n3], one_way: true}
+  - at: 1651530us
     kind: crash
     nodes: marked
     for: 380ms
     how: power
     when: {mark: compaction_installed, delay: 580us}
-  - {at: 3136ms, kind: bit_rot, nodes: n2, bits: 4}
-  - {at: 3239330us, kind: crash, nodes: "n1 n2 n3 n4 n5", for: 220ms, how: kill}
-  - at: 3651ms
+  - {at: 3036ms, kind: bit_rot, nodes: n2, bits: 4}
+  - {at: 3139330us, kind: crash, nodes: "n1 n2 n3 n4 n5", for: 220ms, how: kill}
+  - at: 3551ms
     kind: crash
     nodes: marked
     for: 270580us
     how: kill
     when: {mark: query_failed, delay: 360us}
-  - at: 3652330us
+  - at: 3552330us
     kind: crash
     nodes: n1
     for: 1500us

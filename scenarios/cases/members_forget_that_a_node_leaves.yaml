@@ -5,7 +5,7 @@
 # + false
 name: members_forget_that_a_node_leaves
 seed_offset: 226367
-duration: 3157400us
+duration: 3209400us
 converge_within: 206400ms
 cluster:
   checks_strict: false
@@ -60,8 +60,8 @@ operations:
 faults:
   - {at: 1200ms, kind: leave, nodes: n3}
   - {at: 1300ms, kind: leave, nodes: n1}
-  - {at: 1600ms, kind: crash, nodes: n2, for: 100ms, how: power}
-  - {at: 1600ms, kind: log_missing, nodes: "n1 n2 n3", for: 100ms, when: {mark: flush_installing}}
-  - {at: 2400ms, kind: log_missing, nodes: n1, for: 800ms}
-  - {at: 3157ms, kind: audit}
+  - {at: 1652ms, kind: crash, nodes: n2, for: 100ms, how: power}
+  - {at: 1652ms, kind: log_missing, nodes: "n1 n2 n3", for: 100ms, when: {mark: flush_installing}}
+  - {at: 2452ms, kind: log_missing, nodes: n1, for: 800ms}
+  - {at: 3209ms, kind: audit}
 expect: {progress_suffices: true, activity: off}

@@ -7,7 +7,7 @@
 # - place->will | (node->moving.phase == MOVING_JOINT ? 0u : place->was)
 # + node->moving.phase == MOVING_JOINT ? 0u : place->will | place->was
 name: next_replica_given_up_in_joint_phase
-seed_offset: 344
+seed_offset: 348
 duration: 4339ms
 cluster:
   nodes: 4

@@ -48,24 +48,24 @@ clients:
   - {name: b, count: 4, key_prefix: "lz:", keys: 6, context: fresh}
 operations:
   - {at: 1600ms, client: a1, node: n1, incr: "lz:2"}
-  - {at: 2924588566ns, client: a2, node: n1, watch: "lz:2", size: 200}
-  - {at: 3015586059ns, client: b3, node: n1, cas: "lz:4", size: 200}
-  - {at: 3015686059ns, client: a2, node: n1, watch: "lz:4", size: 200}
-  - {at: 3947090582ns, client: a1, node: n1, expire: "lz:2", ttl: 160ms}
-  - {at: 4176218118ns, client: b2, node: n1, incr: "lz:4", by: 44}
+  - {at: 3034588566ns, client: a2, node: n1, watch: "lz:2", size: 200}
+  - {at: 3125586059ns, client: b3, node: n1, cas: "lz:4", size: 200}
+  - {at: 3125686059ns, client: a2, node: n1, watch: "lz:4", size: 200}
+  - {at: 4057090582ns, client: a1, node: n1, expire: "lz:2", ttl: 160ms}
+  - {at: 4286218118ns, client: b2, node: n1, incr: "lz:4", by: 44}
 faults:
   - at: 2515709239ns
     kind: keyspaces
     cluster:
       keyspaces:
         - {name: second, prefix: "lz:1", linearizable: true, n: 3, atomicity: best_effort}
-  - {at: 2515780239ns, kind: slow, nodes: n4, for: 2031371851ns, step_cost: {low: 2700us}}
-  - {at: 2672436059ns, kind: partition, for: 65ms, groups: ["n1 n2", "n3 n4 n5"]}
-  - {at: 2739436059ns, kind: partition, for: 49ms, groups: [n4, "n1 n2 n3 n5"]}
-  - {at: 2790436059ns, kind: cut, from: "n2 n3", to: n1}
+  - {at: 2625780239ns, kind: slow, nodes: n4, for: 2031371851ns, step_cost: {low: 2700us}}
+  - {at: 2782436059ns, kind: partition, for: 65ms, groups: ["n1 n2", "n3 n4 n5"]}
+  - {at: 2849436059ns, kind: partition, for: 49ms, groups: [n4, "n1 n2 n3 n5"]}
+  - {at: 2900436059ns, kind: cut, from: "n2 n3", to: n1}
   - {at: 2833436059ns, kind: leave, nodes: n3}
   - {at: 2856436059ns, kind: keyspaces, cluster: {keyspace: {linearizable: true, n: 3}}}
-  - {at: 2888436059ns, kind: partition, for: 88ms, groups: ["n2 n3 n5", "n1 n4"]}
+  - {at: 2998436059ns, kind: partition, for: 88ms, groups: ["n2 n3 n5", "n1 n4"]}
   - at: 3718736059ns
     kind: keyspaces
     cluster: {keyspace: {linearizable: true, n: 2, atomicity: best_effort}}

@@ -4,6 +4,7 @@
 # - if (!has_missed_streaming(node, next, partition))
 # + if (next->version <= node->map + 1 || next->partitions[partition].since <= node->map)
 name: restored_node_skips_a_plan
+seed_offset: 1
 duration: 58ms
 converge_within: 180s
 cluster:

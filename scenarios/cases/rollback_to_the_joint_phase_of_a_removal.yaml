@@ -8,7 +8,7 @@
 # - destroys_the_map(injector, action)
 # + false
 name: rollback_to_the_joint_phase_of_a_removal
-seed_offset: 924578
+seed_offset: 924585
 duration: 1970ms
 converge_within: 192600ms
 cluster:

@@ -3,9 +3,9 @@
 # proof: harness/judge/claims/claims_quorum.c
 # - version->has_full_quorum &= next_copies >= min_u32(side.keyspace->w, side.most);
 name: small_quorum_while_w_grows
-duration: 1361865133ns
+duration: 1361565133ns
 converge_within: 330s
-seed_offset: 792806
+seed_offset: 792933
 cluster:
   checks_strict: false
   nodes: 5
@@ -57,7 +57,7 @@ clients:
   - {name: b, count: 6, key_prefix: "ou:", keys: 20, context: last, request: {w: 1}}
 operations:
   - {at: 198500us, client: a6, node: n2, put: "ou:2", size: 3200}
-  - {at: 1100365133ns, client: b4, node: n5, put: "ou:16", size: 3200}
+  - {at: 1100065133ns, client: b4, node: n5, put: "ou:16", size: 3200}
 faults:
   - at: 0
     kind: keyspaces

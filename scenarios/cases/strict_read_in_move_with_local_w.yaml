@@ -4,9 +4,9 @@
 # - quorum->r + config->w > config->n
 # + false
 name: strict_read_in_move_with_local_w
+seed_offset: 492654
 duration: 1210ms
 converge_within: 6m
-seed_offset: 492651
 cluster:
   checks_strict: false
   nodes: 7

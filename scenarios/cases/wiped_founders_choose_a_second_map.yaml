@@ -5,9 +5,9 @@
 # - return take_foreign_promise(agreement, from, message);
 # + return false;
 name: wiped_founders_choose_a_second_map
+seed_offset: 189683
 duration: 10173111503ns
 converge_within: 5m
-seed_offset: 189670
 cluster:
   nodes: 3
   keyspace: {n: 2, r: 1, w: 1, sloppy: true, dw: 0}

@@ -55,7 +55,8 @@ clients:
 operations:
   - {at: 500ms, client: side1, set: side86}
 faults:
-  - {at: 800ms, kind: lose, nodes: n1}
+  - {at: 800ms, kind: disk_wipe, nodes: n1, for: 204ms}
+  - {at: 800ms, kind: leave, nodes: n1}
   - {at: 800ms, kind: bad_sector, nodes: n2, files: manifest}
   - {at: 900ms, kind: disk_snapshot, nodes: n2, for: 100ms}
 expect:
