@@ -1,35 +1,30 @@
-# A second round that meets a newer map is not sent again.
-#
-# Made by dunlin-sim shrink from scenarios/topology/writes_meet_while_moving.yaml, seed 2. It failed
-# by availability: a write of k1 through n2, begun at 2.950000 s, failed although nothing had been
-# wrong for 2.950 s: -INDOUBT the write may or may not have happened: the replica does not know
-# whether it was done
+# A second round that meets a newer map is not sent again (availability).
 # proof: engine/node/coordinator/coordinator_hand.c
 # - if (learns_from(node, request, message))
 # + if (request->put.stage == STAGE_FINAL && message->status == PEER_OTHER_MAP) {
 # + fail_by_status(node, request, PEER_IN_DOUBT); return; } if (learns_from(node, request, message))
 name: moves_second_round_given_up
-seed_offset: 168
-duration: 2950ms
+duration: 8s
 converge_within: 60s
 cluster:
-  nodes: 5
+  nodes: 6
   founders: 4
-  keyspace: {sloppy: false, strict: false, n: 3, r: 2, w: 2, dw: 0}
+  keyspace:
+    <<: {one_of: [{n: 1}, {n: 2, r: 1, w: 2}, {n: 2, r: 2, w: 1}, {n: 3, r: 2, w: 2}], weights: [1, 1, 1, 3]}
+    sloppy: {one_of: [true, false]}
+    strict: {one_of: [true, false]}
   request_timeout: 1s
   gossip_interval: 100ms
   suspect_after: 300ms
-  partitions: 8
-  work_cost: {entry: 0, kibibyte: 0, socket: 0}
-network: {link: {latency: {low: 10ms}}}
+  partitions: {one_of: [1, 8]}
+network: {link: {latency: {low: 200us, high: {between: 5ms..30ms}}}}
 clients:
-  - {name: client, count: 20}
-operations:
-  - {at: 2930ms, client: client1, node: n2, set: k1}
-  - {at: 2946ms, client: client8, set: k1}
+  - {count: 20, nodes: "n1..n3", node: any, failover: false, start: 1s, rate: 300, keys: {between: 2..12}, mix: {set: 3, get: 1}}
 faults:
-  - {at: 2700ms, kind: reweigh, nodes: "n1 n2"}
-expect: {figures: []}
-disk: {read_latency: {low: 100us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
-reaches:
-  - {figure: writes, at_least: 1}
+  - {at: 2s..3s, kind: reweigh, nodes: "n1 n2"}
+  - {at: 2s..4s, kind: join, nodes: n5}
+  - {at: 3s..5s, kind: leave, nodes: n4}
+  - {at: 4s..6s, kind: join, nodes: n6}
+  - {at: 5s..7s, kind: reweigh, nodes: "random:2"}
+  - {at: 6s..7s, kind: leave, nodes: n5}
+expect: {figures: [{figure: writes_in_doubt, at_most: 0}]}
