@@ -6,9 +6,11 @@
 #ifndef DUNLIN_HARNESS_WORD_LIST_H
 #define DUNLIN_HARNESS_WORD_LIST_H
 
+#include "engine/base/bytes.h"
 #include "engine/base/list.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 struct word_list {
     char **items;

@@ -14,7 +14,7 @@
     do {                                                                                           \
         struct tool tool[] = {socket_driver_begin()};                                              \
         do                                                                                         \
-            call;                                                                                  \
+            (call);                                                                                \
         while (socket_driver_perform(tool));                                                       \
     } while (false)
 

@@ -11,20 +11,22 @@ enum { CHUNKS_IN_FLIGHT = 8, RENEW_MILLISECONDS = BACKUP_LEASE_SECONDS * 1000 / 
  * requests under way, and may be null. */
 static bool renew(struct tool *tool, struct backup_reading *reading,
                   const struct backup_pin *busy) {
-    const struct backup_attempt *attempt = reading->attempt;
+    struct backup_attempt *attempt = reading->attempt;
     redisReply *reply;
-    STEPS(struct backup_pin * pin;) {
+    STEPS(uint32_t i; struct member_link * link;) {
         if (tool->now - reading->renewed < RENEW_MILLISECONDS)
             return true;
         reading->renewed = tool->now;
-        for (my->pin = backup_reading_pin(reading);
-             my->pin < attempt->pins.items + attempt->pins.count; my->pin++) {
-            if (my->pin == busy || my->pin->member != backup_reading_pin(reading)->member ||
-                my->pin->link.node.link == NULL)
+        for (my->i = reading->pin; my->i < attempt->pins.count; my->i++) {
+            struct backup_pin *pin;
+            pin = &attempt->pins.items[my->i];
+            my->link = &pin->link;
+            if (pin == busy || pin->member != backup_reading_pin(reading)->member ||
+                my->link->node.link == NULL)
                 continue;
-            AWAIT(reply = tool_ask(tool, &my->pin->link.node, "DBACKUP RENEW"));
+            AWAIT(reply = tool_ask(tool, &my->link->node, "DBACKUP RENEW"));
             if (reply == NULL)
-                return member_link_say_problem(tool, &my->pin->link);
+                return member_link_say_problem(tool, my->link);
             freeReplyObject(reply);
         }
     }

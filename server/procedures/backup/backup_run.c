@@ -15,7 +15,7 @@ static bool take_files(struct backup_pin *pin, char *lines) {
     for (char *name = strtok_r(lines, " \n", &rest); name != NULL;
          name = strtok_r(NULL, " \n", &rest)) {
         const char *size = strtok_r(NULL, " \n", &rest);
-        struct file_entry entry = {0};
+        struct file_entry entry;
         if (size == NULL || !file_parse(name, &entry.file) ||
             !text_parse_u64(bytes_of_text(size), &entry.size))
             return false;
@@ -75,6 +75,7 @@ static bool asks_to_vouch(const struct member_links *links) {
 }
 
 static bool begin_pin(struct tool *tool, const struct member_links *links, struct backup_pin *pin) {
+    CHECK(pin != NULL);
     struct client *node = &pin->link.node;
     bool goes_on;
     STEPS(struct retry retry; const char *command;) {

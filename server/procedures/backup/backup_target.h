@@ -78,6 +78,7 @@ struct backup_target {
 };
 
 static inline struct backup_pin *backup_reading_pin(const struct backup_reading *reading) {
+    CHECK(reading->attempt->pins.items != NULL);
     return &reading->attempt->pins.items[reading->pin];
 }
 

@@ -23,8 +23,8 @@
  * STEPS() jumps to the AWAIT() at which the function has stopped. Three rules follow:
  *
  * - Only the fields of `my` keep their values across an AWAIT(). They begin as zero.
- * - What stands before STEPS(), and the statement in an AWAIT(), run again after each wait. So they
- *   must have no other effect, and an awaited function's result is 0 while it waits.
+ * - What stands before STEPS(), and the call in an AWAIT(), run again after each wait. So they must
+ *   have no other effect. An awaited function's result is 0 while it waits.
  * - Every call that takes the tool and may wait stands in an AWAIT(), or is all that its caller
  *   does.
  */
@@ -102,12 +102,12 @@ struct tool {
     switch (frame->step)                                                                           \
     default:
 
-#define AWAIT(statement)                                                                           \
+#define AWAIT(call)                                                                                \
     do {                                                                                           \
         frame->step = __LINE__;                                                                    \
         [[fallthrough]];                                                                           \
     case __LINE__:                                                                                 \
-        statement;                                                                                 \
+        (call);                                                                                    \
         if (tool->phase == TOOL_WAITS)                                                             \
             goto waits;                                                                            \
     } while (false)
