@@ -80,7 +80,8 @@ static void check_world(const struct run *run, const struct tree *file, struct i
          "nothing was compacted"},
         {"cluster.limits", "inline_value row_cache", has_tables, "all data stayed in memtables"},
         {"cluster",
-         "dead_after handoff_interval reconnect_after restart_after_halt auto_commit_after",
+         "dead_after handoff_interval reconnect_after restart_after_halt auto_commit_after "
+         "patient_operator",
          has_failure, CALM},
     };
     for (size_t i = 0; i < sizeof needs / sizeof needs[0]; i++)
