@@ -73,6 +73,7 @@ void injector_prepare_start(struct injector *injector, uint32_t node, struct nod
     injector_give_secrets(injector, node, config);
     injector->nodes[node].has_old_program &= !may_found_old_cluster(injector, node);
     config->protocol_newest = injector->nodes[node].has_old_program ? PEER_PROTOCOL_OLDEST : 0;
+    config->release = injector_release_lines(injector, node);
     injector->nodes[node].was_outdated = false;
     injector_give_mark(injector, node, config);
     if (injector->mover == NULL)

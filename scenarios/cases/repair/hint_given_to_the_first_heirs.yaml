@@ -9,7 +9,7 @@
 # + return false && is_inherited(node, member) && (owners & bit_of(place, member)) != 0;
 # scenario: topology/heirs_change by lost_writes write_order
 name: hint_given_to_the_first_heirs
-seed_offset: 119
+seed_offset: 78
 duration: 11937097251ns
 cluster:
   nodes: 5

@@ -4,6 +4,7 @@
 #include "engine/base/text.h"
 #include "engine/data/slot.h"
 #include "engine/redis/resp.h"
+#include "server/client/socket_driver.h"
 #include "server/tools/backup/cluster_clock.h"
 
 #include <inttypes.h>
@@ -60,9 +61,10 @@ bool key_loader_await_cluster(const struct cluster_access *access) {
     static const char UNMET[] = "the node has yet to meet its cluster: start all members";
     struct change_client client = {.access = access};
     struct retry retry = {0};
-    bool is_ready = change_client_read(&client) || transfer_say("%s", client.node.problem.sentence);
+    bool is_ready = DRIVE(change_client_read(tool, &client)) ||
+                    transfer_say("%s", client.node.problem.sentence);
     while (is_ready && lacks_version(&client))
-        is_ready = retry_after(&retry, UNMET) || transfer_say("%s", UNMET);
+        is_ready = DRIVE(retry_after(tool, &retry, UNMET)) || transfer_say("%s", UNMET);
     change_client_close(&client);
     return is_ready;
 }
@@ -133,7 +135,8 @@ static struct bytes key_of(const struct batch *batch, const struct write *write)
 static void dial(struct key_loader *loader) {
     if (change_milliseconds_now() - loader->dialled < REDIAL_MILLISECONDS)
         return;
-    member_links_connect_any(loader->links); /* They take the keys of the others. */
+    DRIVE_VOID(
+        member_links_connect_any(tool, loader->links)); /* They take the keys of the others. */
     for (uint32_t i = 0; i < loader->links->count; i++)
         loader->is_avoided[i] = false;
     loader->dialled = change_milliseconds_now();
@@ -307,7 +310,7 @@ static bool complete_batch(struct key_loader *loader) {
             fewest = due;
             retry = (struct retry){0};
         }
-        loader->has_failed = !retry_after(&retry, loader->problem.sentence);
+        loader->has_failed = !DRIVE(retry_after(tool, &retry, loader->problem.sentence));
         if (loader->has_failed)
             return transfer_say("%s", loader->problem.sentence);
         send_batch(loader);
