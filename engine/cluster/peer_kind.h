@@ -62,7 +62,7 @@ enum peer_field {
     X(60, NUMBER, verifies, PEER_PROTOCOL_OLDEST)                                                  \
     X(65, NUMBER, advanced, PEER_PROTOCOL_OLDEST)                                                  \
     X(66, BYTES, removed, PEER_PROTOCOL_OLDEST)                                                    \
-    X(70, BYTES, holes, PEER_PROTOCOL_OLDEST)                                                      \
+    X(70, BYTES, incomplete, PEER_PROTOCOL_OLDEST)                                                 \
     X(80, BYTES, statement, PEER_PROTOCOL_OLDEST)                                                  \
     X(81, BYTES, position, PROTOCOL_DEFAULTS)                                                      \
     X(82, BYTES, positions, PROTOCOL_DEFAULTS)

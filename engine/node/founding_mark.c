@@ -17,7 +17,7 @@ void founding_mark_load(struct node *node, bool has_damaged_record) {
     node->identity.is_marked |= has_belonged_to_cluster(node, has_damaged_record);
 }
 
-/* A member that was heard on an empty directory may have its volume back by now, and know of a
+/* A member that was heard on an empty directory may have its disk back by now, and know of a
  * newer map. Those that still wait tell their floors again when the mark reaches them. */
 void founding_mark_take(struct node *node) {
     node->identity.is_marked = true;

@@ -4,7 +4,7 @@
  * (docs/formats/node_state.md). A chosen map keeps its old `protocol`: members compare maps by
  * their digests, and that field decides who votes. So three things are left to do:
  *
- *     the record "disks" of version 12     its holes are kept, and it is removed
+ *     the record "disks" of version 12     its incomplete ranges are kept, and it is removed
  *     the directory's id                   is drawn anew
  *     the version in record and manifest   becomes 13
  *

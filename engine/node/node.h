@@ -135,8 +135,7 @@ struct node_figures {
     uint64_t partitions_to_convert;  /* they may hold data in the form of an earlier release */
     uint64_t objects_unreadable;     /* how often a stored one could not be decoded */
     uint64_t damages_beyond_healing; /* no other owner has all that they concern */
-    uint64_t partitions_with_holes,
-        partitions_with_losses; /* Too few replicas are intact there (replica/loss/holes.h). */
+    uint64_t partitions_with_holes, partitions_with_losses; /* Too few replicas are intact there. */
     uint64_t blocks_unreadable, blocks_bad;
     uint64_t values_set_aside, values_not_set_aside;
     /* Members place keys by different settings (settings_match.h): whether this node refuses

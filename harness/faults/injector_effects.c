@@ -142,8 +142,8 @@ static bool has_lost_the_map_before(const struct injector *injector) {
     return false;
 }
 
-/* Any member that has met a stand-in notices when the volume returns. Only other replicas can make
- * up for a rollback. */
+/* Any member that has met a temporary disk notices when the original returns. Only other replicas
+ * can make up for a rollback. */
 static bool sets_back_last_replica(const struct injector *injector, const struct action *action) {
     const struct history *history = injector->history;
     struct node_set sound = {0};

@@ -1,6 +1,6 @@
 /* The founding mark (engine/node/founding_mark.h), and the operator who founds a cluster anew.
  *
- * Founders have the mark on their first disks. If all members wait for one and no volume will
+ * Founders have the mark on their first disks. If all members wait for one and no disk will
  * return, the operator marks one of them, and so accepts the loss of everything. */
 #include "harness/faults/injector_internal.h"
 

@@ -127,7 +127,7 @@ static void in_turn(struct operator_plan *plan, enum fault_kind kind, struct hos
     }
 }
 
-/* The nodes run on other volumes, until theirs return. Returns when the first one does. */
+/* The nodes run on other disks, until theirs return. Returns when the first one does. */
 static uint64_t change_volumes(struct operator_plan *plan, enum fault_kind kind,
                                struct host_set nodes, uint64_t period) {
     uint64_t lasting = 2 * plan->beat + up_to(plan, 4);
@@ -178,8 +178,8 @@ static bool lose_two_disks(struct operator_plan *plan) {
     return true;
 }
 
-/* Sometimes one other node misses the last writes before a volume returns, and a second one is down
- * afterwards. Then only the volume could hide that those writes exist. */
+/* Sometimes one other node misses the last writes before a disk returns, and a second one is down
+ * afterwards. Then only the disk could hide that those writes exist. */
 static bool forget_volumes(struct operator_plan *plan) {
     struct host_set others = plan->members;
     if (host_set_count(&others) < MEMBERS_MIN)
@@ -196,7 +196,7 @@ static bool forget_volumes(struct operator_plan *plan) {
     return true;
 }
 
-/* Mostly the volumes return. Otherwise the operator founds the cluster anew. */
+/* Mostly the disks return. Otherwise the operator founds the cluster anew. */
 static bool lose_all_volumes(struct operator_plan *plan) {
     struct host_set members = plan->members;
     if (one_in(plan, 4)) {

@@ -15,10 +15,10 @@
 
 struct node;
 
-struct seen_hole {
+struct seen_range {
     uint64_t member; /* its id */
     uint32_t partition;
-    uint32_t keyspaces; /* with a hole; of the node itself, with a loss or a bad block */
+    uint32_t keyspaces; /* incomplete; of the node itself, with a loss or a bad block */
 };
 
 struct seen_block {
@@ -29,7 +29,7 @@ struct seen_block {
 struct seen_losses {
     struct instant started_at; /* the node's process */
     uint64_t last_damage;
-    LIST_OF(struct seen_hole) holes;
+    LIST_OF(struct seen_range) incomplete;
     LIST_OF(struct seen_block) blocks;
 };
 

@@ -329,7 +329,7 @@ const uint64_t *run_figures_of(const struct run *run, const char *clients);
 void run_judge(struct run *run);
 /* The network has delivered a whole message to the host. */
 void run_note_message(struct run *run, uint32_t host, uint32_t sender);
-/* The node's holes have changed: each loss that the node reports must have a cause. */
+/* The node's incomplete ranges have changed: each loss that the node reports must have a cause. */
 void run_check_loss_causes(struct run *run, uint32_t host);
 void run_check_loss_reports(struct run *run);
 

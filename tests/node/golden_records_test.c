@@ -105,17 +105,17 @@ static void save_ceiling(struct node *node) {
 }
 
 static void save_directories(struct node *node) {
-    struct holes *holes = &node->replica->loss.holes;
-    struct directory_note former = {.member = node->member_ids[0],
-                                    .id = 0xd0,
-                                    .generation = 3,
-                                    .unclaimed = bytes_of_text("\x05")};
-    directories_deinit(&holes->directories);
-    directories_take_own(&holes->directories, former.member, 0xd1);
-    assert_true(directories_merge(&holes->directories, &former));
-    directories_find(&holes->directories, former.member, former.id)->is_missed = true;
-    holes_open(holes, 1, HOLE_OF_DIRECTORY, 1);
-    holes_open(holes, 9, HOLE_WHOLE, 1);
+    struct incomplete_ranges *incomplete = &node->replica->loss.incomplete;
+    struct directory_record former = {.member = node->member_ids[0],
+                                      .id = 0xd0,
+                                      .generation = 3,
+                                      .unlisted = bytes_of_text("\x05")};
+    directories_deinit(&incomplete->directories);
+    directories_take_own(&incomplete->directories, former.member, 0xd1);
+    assert_true(directories_merge(&incomplete->directories, &former));
+    directories_find(&incomplete->directories, former.member, former.id)->is_missed = true;
+    incomplete_open(incomplete, 1, INCOMPLETE_OF_DIRECTORY, 1);
+    incomplete_open(incomplete, 9, INCOMPLETE_ANY_KEY, 1);
 }
 
 static void save_positions(struct node *node) {

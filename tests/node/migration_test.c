@@ -64,7 +64,7 @@ static void assert_is_migrated(struct small_cluster *cluster, uint32_t index) {
     assert_int_equal(node_phase(node), NODE_SERVING);
     assert_int_equal(node_cluster_version(node), PEER_PROTOCOL_OLDEST);
     assert_int_equal(mark_of(node), PEER_PROTOCOL_OLDEST);
-    assert_int_not_equal(node->replica->loss.holes.directories.own, node->seals.own.words[0]);
+    assert_int_not_equal(node->replica->loss.incomplete.directories.own, node->seals.own.words[0]);
     assert_true(small_cluster_scan(cluster, index, note_disks, &has_disks));
     assert_false(has_disks);
 }
@@ -79,7 +79,7 @@ static void a_whole_cluster_is_migrated_and_reports_no_loss(void **state) {
         settle(cluster);
         for (uint32_t node = 0; node < NODES; node++) {
             assert_is_migrated(cluster, node);
-            assert_int_equal(small_cluster_node(cluster, node)->replica->loss.holes.open, 0);
+            assert_int_equal(small_cluster_node(cluster, node)->replica->loss.incomplete.open, 0);
             assert_string_equal(small_cluster_ask(cluster, node, "GET", "day", NULL), "Monday");
         }
         for (uint32_t node = 0; node < NODES; node++)
@@ -88,7 +88,7 @@ static void a_whole_cluster_is_migrated_and_reports_no_loss(void **state) {
     small_cluster_destroy(cluster);
 }
 
-static void a_crash_at_any_point_keeps_the_holes_and_ends_the_migration(void **state) {
+static void a_crash_at_any_point_keeps_the_incomplete_ranges_and_ends_the_migration(void **state) {
     (void)state;
     struct small_cluster *cluster = create();
     for (uint32_t node = 1; node < NODES; node++)
@@ -105,9 +105,10 @@ static void a_crash_at_any_point_keeps_the_holes_and_ends_the_migration(void **s
         small_cluster_start(cluster, 0);
         settle(cluster);
         assert_is_migrated(cluster, 0);
-        const struct holes *holes = &small_cluster_node(cluster, 0)->replica->loss.holes;
-        assert_int_not_equal(holes->of[LOST_PARTITION].open[HOLE_WHOLE], 0);
-        assert_int_equal(holes->of[LOST_PARTITION + 1].open[HOLE_WHOLE], 0);
+        const struct incomplete_ranges *incomplete =
+            &small_cluster_node(cluster, 0)->replica->loss.incomplete;
+        assert_int_not_equal(incomplete->of[LOST_PARTITION].open[INCOMPLETE_ANY_KEY], 0);
+        assert_int_equal(incomplete->of[LOST_PARTITION + 1].open[INCOMPLETE_ANY_KEY], 0);
         small_cluster_crash(cluster, 0, LOSE_UNSYNCED);
     }
     assert_true(has_served);
@@ -136,7 +137,7 @@ static void a_peer_that_runs_below_version_13_is_named_and_not_linked(void **sta
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_whole_cluster_is_migrated_and_reports_no_loss),
-        cmocka_unit_test(a_crash_at_any_point_keeps_the_holes_and_ends_the_migration),
+        cmocka_unit_test(a_crash_at_any_point_keeps_the_incomplete_ranges_and_ends_the_migration),
         cmocka_unit_test(a_peer_that_runs_below_version_13_is_named_and_not_linked),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

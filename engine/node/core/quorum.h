@@ -89,7 +89,8 @@ struct quorum {
     bool self_is_reader;           /* an own answer counts, where the partition is in sync */
     uint32_t readers;              /* the owners that answer reads, and mint if they can */
     uint32_t witnesses;            /* The places that every read must hear too (changeover.h). */
-    uint32_t left_out;             /* The places among the first n that count as no replicas. */
+    /* A bit for each of the first n list positions whose node does not count as a replica. */
+    uint32_t left_out;
     uint32_t own;                  /* the place of this node, for sides and for `must_sync` */
     struct side_quorum sides[2];   /* of the owners before, and of the next ones */
     struct centre_quorums centres; /* last; all zero if its count is */

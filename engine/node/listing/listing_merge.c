@@ -21,7 +21,7 @@ void listing_merge_init(struct listing_merge *merge, const struct key_range *ran
     key_mark_set(&merge->from, range->from);
     merge->answers = memory_allocate_zeroed(merge->partitions, sizeof *merge->answers);
     if (key_flush_owns(operation->tag))
-        merge->holed = memory_allocate_zeroed(merge->partitions, sizeof *merge->holed);
+        merge->incomplete = memory_allocate_zeroed(merge->partitions, sizeof *merge->incomplete);
 }
 
 void listing_merge_deinit(struct listing_merge *merge) {
@@ -30,7 +30,7 @@ void listing_merge_deinit(struct listing_merge *merge) {
     buffer_deinit(&merge->latest);
     buffer_deinit(&merge->entries);
     memory_release(merge->answers);
-    memory_release(merge->holed);
+    memory_release(merge->incomplete);
     LIST_DEINIT(&merge->of_page);
 }
 
@@ -132,8 +132,8 @@ static void merge_latest(const struct node *node, struct listing_merge *merge) {
     merge->latest_copies = 0;
 }
 
-static void count_holes(const struct node *node, struct listing_merge *merge, uint32_t member,
-                        struct bytes in_sync) {
+static void count_incomplete(const struct node *node, struct listing_merge *merge, uint32_t member,
+                             struct bytes in_sync) {
     for (uint32_t i = 0; i < merge->partitions; i++) {
         for (uint32_t j = 0; j < node->keyspace_count; j++) {
             const struct keyspace *keyspace = &node->keyspaces[j];
@@ -141,7 +141,7 @@ static void count_holes(const struct node *node, struct listing_merge *merge, ui
                 continue;
             struct placement place =
                 placement_in(node, keyspace, (uint16_t)(first_partition(merge) + i));
-            merge->holed[i][j] += loss_has_hole(node, &place, member);
+            merge->incomplete[i][j] += loss_is_incomplete(node, &place, member);
         }
     }
 }
@@ -171,8 +171,8 @@ bool listing_merge_take(const struct node *node, struct listing_merge *merge, ui
         for (uint32_t j = 0; in_sync.data[i] >> j != 0; j++)
             merge->answers[i][j] += in_sync.data[i] >> j & 1;
     }
-    if (merge->holed != NULL)
-        count_holes(node, merge, member, in_sync);
+    if (merge->incomplete != NULL)
+        count_incomplete(node, merge, member, in_sync);
     return true;
 }
 
@@ -229,7 +229,7 @@ static const char *find_gap(const struct node *node, const struct listing_merge 
             placement_in(node, keyspace, (uint16_t)(first_partition(merge) + index));
         uint32_t n = count_replicas(node, &place);
         uint32_t answers = merge->answers[index][keyspace->key_class];
-        if (answers - merge->holed[index][i] < meeting_writes(config, n))
+        if (answers - merge->incomplete[index][i] < meeting_writes(config, n))
             return "replicas have lost data, which may return with their disks: see `dunlin "
                    "cluster health`";
         if (merge->may_miss_hints && config->sloppy && config->pw < config->w && answers < n &&
@@ -292,7 +292,7 @@ bool listing_merge_page(struct node *node, struct listing_merge *merge, struct k
     const char *gap = NULL;
     for (uint32_t i = 0; i < merge->partitions && i <= index_of(merge, end); i++) {
         if (find_uncovered(node, merge, i) == NULL) {
-            if (gap == NULL && merge->holed != NULL)
+            if (gap == NULL && merge->incomplete != NULL)
                 gap = find_gap(node, merge, i);
             continue;
         }

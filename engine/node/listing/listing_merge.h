@@ -29,8 +29,8 @@ struct listing_merge {
     uint32_t partitions;
     uint32_t keyspaces;              /* a bit for each of the node's that is asked for */
     uint8_t (*answers)[KEY_CLASSES]; /* by partition of the range: replicas in sync */
-    /* Of a flush, by partition and keyspace: how many of those have a hole. Else null. */
-    uint8_t (*holed)[NODE_KEYSPACES_MAX];
+    /* Of a flush, by partition and keyspace: how many of those are incomplete. Else null. */
+    uint8_t (*incomplete)[NODE_KEYSPACES_MAX];
     struct timestamp cutoff;
     bool may_miss_hints;
     /* Mostly all replicas send the same list, so it is merged only when another one comes. */

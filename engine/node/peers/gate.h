@@ -10,11 +10,11 @@
  * counts once the node has that member's map. Founding is the case in which all members meet and
  * none is confirmed. Gossip, maps and anti-entropy do not pass the gate.
  *
- * Empty directories look the same in a new cluster and in one whose volumes are missing. So they
+ * Empty directories look the same in a new cluster and in one whose disks are missing. So they
  * found nothing unless one member is *marked*: the operator has set the founding mark there, or its
  * directory has belonged to a cluster. Each floor passes that on (engine/node/founding_mark.h). An
  * unmarked node serves no key. Nor does it settle on an identity, a version or a placement, or note
- * other directories, because the volumes that return would contradict that.
+ * other directories, because the disks that return would contradict that.
  *
  * One exception lets a new cluster serve without one of its founders: a marked node lets a key pass
  * once it has met all its replicas, unless the map or the placement may yet give it others.

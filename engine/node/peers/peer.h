@@ -68,7 +68,7 @@ struct peer {
     bool has_told_floor;   /* write_floor.h; and what it said with it: */
     bool floor_is_valid;
     struct buffer floor_gaps;
-    struct buffer told_holes;  /* This node has told the member not to rely on these leaves. */
+    struct buffer told_incomplete; /* This node has told the member not to rely on these leaves. */
     uint64_t directory;        /* This is the id of the one that it runs on. */
     uint64_t floor_map;
     uint64_t incarnation, former_incarnation; /* the last two that it has greeted with */

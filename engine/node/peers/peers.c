@@ -32,7 +32,7 @@ void peers_deinit(struct node *node) {
         buffer_deinit(&node->peers->members[i]->acquaintance.client_address);
         buffer_deinit(&node->peers->members[i]->settings.list);
         buffer_deinit(&node->peers->members[i]->floor_gaps);
-        buffer_deinit(&node->peers->members[i]->told_holes);
+        buffer_deinit(&node->peers->members[i]->told_incomplete);
         memory_release(node->peers->members[i]);
     }
     memory_release(node->peers->members);

@@ -41,7 +41,7 @@ struct peers {
     struct settings_match settings_match;
     struct settings_drift drift;
     struct lone_clock clock;
-    struct peer **members; /* by index; the one at self has only its health and its holes */
+    struct peer **members; /* by index; the one at self has only health and leaves */
     LIST_OF(struct peer_change) changes;
     uint32_t changes_told; /* of these, by peers_next_change() */
     struct instant expected_until; /* no member is expected later: member_health_expect() */

@@ -16,13 +16,13 @@ void write_floor_tell(struct node *node, uint32_t member, const struct floor_new
                                    .last_copies = news->may_keep_last_copies,
                                    .lacks_mark = !node->identity.is_marked,
                                    .payload = buffer_bytes(&seals)};
-    /* A floor without gaps only announces a confirmation, and repeats the holes. */
-    struct buffer *told = &node->peers->members[member]->told_holes;
+    /* A floor without gaps only announces a confirmation, and repeats the incomplete ranges. */
+    struct buffer *told = &node->peers->members[member]->told_incomplete;
     if (news->gaps.size > 0) {
         buffer_clear(told);
-        buffer_append(told, news->holes);
+        buffer_append(told, news->incomplete);
     }
-    message.holes = buffer_bytes(told);
+    message.incomplete = buffer_bytes(told);
     (void)peer_send(node, member, &message);
     buffer_deinit(&seals);
 }

@@ -37,7 +37,7 @@ struct floor_news {
     /* Varints: a count, and this node's partitions that are not in sync. Empty: any may be such. */
     struct bytes gaps;
     struct bytes positions;        /* replica/loss/rollback.h */
-    struct bytes holes, statement; /* replica/loss/loss.h */
+    struct bytes incomplete, statement; /* replica/loss/loss.h */
 };
 
 void write_floor_tell(struct node *node, uint32_t member, const struct floor_news *news);

@@ -29,17 +29,17 @@ static uint64_t life_of(const struct node *node) {
     return life;
 }
 
-/* A note's generation rises with each claim. Only of this node's other directories is that news of
- * a loss. */
+/* A record's generation rises with each partition that it lists. Only of this node's other
+ * directories is that news of a loss. */
 static uint64_t digest_of(const struct node *node, uint32_t member) {
-    const struct directories *known = &replica_holes(node)->directories;
+    const struct directories *known = &replica_incomplete(node)->directories;
     uint64_t id = node->member_ids[member];
     uint64_t digest = hash_mix(id, member_parting(node, member) == MEMBER_IS_LOST);
     uint32_t count;
-    const struct directory *notes = directories_of(known, id, &count);
+    const struct directory *records = directories_of(known, id, &count);
     for (uint32_t i = 0; i < count; i++) {
-        bool is_former = is_self(node, member) && notes[i].id != known->own;
-        digest = hash_mix(hash_mix(digest, notes[i].id), is_former ? notes[i].generation : 0);
+        bool is_former = is_self(node, member) && records[i].id != known->own;
+        digest = hash_mix(hash_mix(digest, records[i].id), is_former ? records[i].generation : 0);
     }
     return digest;
 }
@@ -49,7 +49,7 @@ static struct bytes lacks_of(const struct node *node, uint32_t member, uint32_t 
                             keyspace_scope(&node->keyspaces[keyspace].config));
 }
 
-/* `status` shows a hole as soon as it is hopeless. */
+/* `status` shows an incomplete range as soon as it is hopeless. */
 static uint32_t lost_in(const struct node *node, uint32_t partition) {
     struct keyspace_losses found = loss_of_member(node, node->self, (uint16_t)partition);
     return found.hopeless | found.lost;
@@ -125,7 +125,7 @@ static bool read_partitions(struct acceptance *acceptance, const struct node *no
         uint64_t partition = reader_varint(&reader);
         if (partition >= node->config.partition_count)
             return false;
-        acceptance->holes[partition] = reader_u32(&reader);
+        acceptance->incomplete[partition] = reader_u32(&reader);
     }
     return !reader.failed;
 }
@@ -162,9 +162,9 @@ static void check_member(struct acceptance *acceptance, const struct node *node,
         lacked = reader_bytes(&members);
     }
     for (uint32_t i = 0; i < node->config.partition_count; i++) {
-        uint32_t shared = acceptance->holes[i] == 0 ? 0 : keyspaces_on(node, member, i);
+        uint32_t shared = acceptance->incomplete[i] == 0 ? 0 : keyspaces_on(node, member, i);
         if (shared != 0)
-            acceptance->holes[i] &=
+            acceptance->incomplete[i] &=
                 ~shared | (is_same ? keyspaces_as_before(node, member, i, lacked) : 0);
     }
 }
@@ -191,7 +191,7 @@ static void check_damages(struct acceptance *acceptance, const struct node *node
             acceptance->last_damage = damage.id;
         for (uint32_t i = 0; is_new && i < node->config.partition_count; i++) {
             if (damage_meets_partition(&damage, i))
-                acceptance->holes[i] = 0;
+                acceptance->incomplete[i] = 0;
         }
     }
 }
@@ -199,7 +199,7 @@ static void check_damages(struct acceptance *acceptance, const struct node *node
 static bool has_news(const struct acceptance *acceptance, const struct node *node) {
     bool has = map_doubt_needs_operator(node) && !acceptance->has_map;
     for (uint32_t i = 0; i < node->config.partition_count; i++)
-        has |= (lost_in(node, i) & ~acceptance->holes[i]) != 0;
+        has |= (lost_in(node, i) & ~acceptance->incomplete[i]) != 0;
     for (uint32_t i = 0; i < store_unreadable_count(node->store); i++) {
         struct store_unreadable block = store_unreadable_at(node->store, i);
         has |= block.is_bad && !acceptance_has_block(acceptance, &block.range);
@@ -214,7 +214,7 @@ static void narrow(struct acceptance *acceptance, const struct node *node, uint3
     acceptance->blocks = (struct bytes){0};
     acceptance->has_map = false;
     for (uint32_t i = 0; i < node->config.partition_count; i++)
-        acceptance->holes[i] &= keyspaces;
+        acceptance->incomplete[i] &= keyspaces;
 }
 
 bool acceptance_read(struct acceptance *acceptance, const struct node *node,
@@ -224,8 +224,9 @@ bool acceptance_read(struct acceptance *acceptance, const struct node *node,
     uint64_t last_damage = reader_u64(&reader);
     bool has_map = reader_u8(&reader) != 0;
     struct bytes blocks = reader_bytes(&reader), partitions = reader_bytes(&reader);
-    *acceptance = (struct acceptance){
-        .holes = memory_allocate_zeroed(node->config.partition_count, sizeof *acceptance->holes)};
+    *acceptance =
+        (struct acceptance){.incomplete = memory_allocate_zeroed(node->config.partition_count,
+                                                                 sizeof *acceptance->incomplete)};
     if (reader.failed || (is_own && !read_partitions(acceptance, node, partitions)))
         return false;
     if (is_own) {
@@ -241,5 +242,5 @@ bool acceptance_read(struct acceptance *acceptance, const struct node *node,
 }
 
 void acceptance_deinit(struct acceptance *acceptance) {
-    memory_release(acceptance->holes);
+    memory_release(acceptance->incomplete);
 }

@@ -4,9 +4,9 @@
  * between, and a description means something only to the process that has made it.
  *
  *     it describes        and does not cover
- *     holes               other keyspaces or partitions; a partition in which a replica has since
+ *     ranges              other keyspaces or partitions; a partition in which a replica has since
  *                         changed its directory, been given up, or come to lack more
- *     damage, bad blocks  later ones. It covers the damage and the holes that such a block becomes
+ *     damage, bad blocks  later ones. It covers the damage and the ranges that such a block becomes
  *     a lost map          one that the node has begun to report since
  *
  *     acceptance_describe(node, &description);
@@ -21,7 +21,7 @@ struct node;
 
 /* What a description covers of the node's present losses, in the chosen keyspaces. */
 struct acceptance {
-    uint32_t *holes;      /* by partition, a bit for each keyspace */
+    uint32_t *incomplete; /* by partition, a bit for each keyspace */
     uint64_t last_damage; /* The only copies in the damages up to this id. 0: none. */
     struct bytes blocks;  /* borrowed from the description */
     bool has_map;

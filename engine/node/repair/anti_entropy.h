@@ -128,8 +128,8 @@ struct exchange {
     /* All trees that this exchange is about; those of the last ROOTS; and which of them differ. */
     LIST_OF(uint32_t) trees;
     LIST_OF(struct timestamp) known; /* of each so far: up to when the peer knew it */
-    struct kept_statement peer;      /* what the peer has said of its holes */
-    bool can_close_holes;            /* loss_can_close_holes() at the session's beginning */
+    struct kept_statement peer;      /* where the peer says it is incomplete */
+    bool can_close_ranges;           /* loss_can_close_ranges() at the session's beginning */
     uint32_t tree_batch, tree_next, trees_at_once;
     uint32_t tree_fetched; /* the trees before this one were fetched whole, or need not be */
     uint32_t *differing, differing_count; /* room for all that were asked about */

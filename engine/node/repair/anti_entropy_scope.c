@@ -47,7 +47,7 @@ static void collect_trees(struct node *node, uint32_t member) {
     bool is_reversed = begins_at_the_end(node, member);
     exchange->trees.count = exchange->known.count = 0;
     kept_statement_deinit(&exchange->peer);
-    exchange->can_close_holes = loss_can_close_holes(node);
+    exchange->can_close_ranges = loss_can_close_ranges(node);
     if (replica_recount(node)->left > 0)
         exchange_terms_leave_out_trees(&exchange->terms);
     for (uint32_t end = trust->own.count; end > 0;) {
@@ -95,12 +95,12 @@ static void take_proof(struct node *node, uint32_t member) {
          .value = bytes_of(exchange->trees.items, exchange->trees.count * sizeof(uint32_t)));
     for (uint32_t i = 0; i < exchange->trees.count && i < exchange->known.count; i++)
         horizon_adopt(node, exchange->trees.items[i], exchange->known.items[i]);
-    /* What a peer lacks in a hole may return, and must not count as deleted then. */
+    /* What a peer lacks in an incomplete range may return, and must not count as deleted then. */
     if (exchange->peer.leaves.size > 0)
         trust_session_is_partial(trust, member);
     else
         partition_horizon_session_ends(node, member);
-    if (exchange->can_close_holes)
+    if (exchange->can_close_ranges)
         loss_note_session(node, member, &exchange_at(node, member)->peer.told,
                           exchange->trees.items, exchange->trees.count);
     bool any = false;

@@ -195,7 +195,7 @@ static void kick_exchanges(struct node *node) {
 
 static bool has_work_left(const struct node *node) {
     struct store_damage damage;
-    return replica_holes(node)->count > 0 || node->repair->losses.bad_blocks > 0 ||
+    return replica_incomplete(node)->count > 0 || node->repair->losses.bad_blocks > 0 ||
            store_next_damage(node->store, 0, &damage);
 }
 
@@ -203,7 +203,7 @@ static void look_at_losses(struct node *node) {
     losses_look(node);
     if (replica_loss(node)->withholds_report)
         schedule(node, duration_between(node->now, replica_loss(node)->reports_from));
-    if (replica_holes(node)->count > 0 || replica_loss(node)->lacks_unsynced)
+    if (replica_incomplete(node)->count > 0 || replica_loss(node)->lacks_unsynced)
         kick_exchanges(node);
 }
 
@@ -325,11 +325,11 @@ static bool is_complete(struct node *node, const struct store_damage *damage) {
     bool all = meets_all_partitions(damage) && spoils_trees(damage);
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
         bool meets = damage_meets_partition(damage, partition);
-        const struct hole *hole = &replica_holes(node)->of[partition];
+        const struct incomplete_range *range = &replica_incomplete(node)->of[partition];
         if ((meets || all) && recount_is_due(node, (uint16_t)partition))
             return false;
         if (meets && (trust_is_out_of_sync(replica_trust(node), (uint16_t)partition) ||
-                      (hole->open[HOLE_IN_QUARANTINE] & ~hole->dormant) != 0))
+                      (range->open[INCOMPLETE_IN_QUARANTINE] & ~range->dormant) != 0))
             return false;
     }
     return true;

@@ -11,7 +11,7 @@
  * lost fail with an error of their own, and everything else is served. Once the others have given
  * back what they have, the node says so, loudly and once for each damage. It gives up nothing by
  * itself (replica/loss/only_copy.h). Operators may, with `dunlin cluster accept-loss`. Replicas
- * that have lost the same keys wait for that too (replica/loss/holes.h).
+ * that have lost the same keys wait for that too (replica/loss/incomplete.h).
  *
  *     while ((find = healing_look(node)) != HEALING_FINDS_NOTHING) ...     // when woken
  */

@@ -34,7 +34,7 @@ static void give_up_bad_blocks(struct node *node, const struct acceptance *accep
 
 static void tell_replicas(struct node *node) {
     struct losses *losses = &node->repair->losses;
-    uint64_t changes = replica_holes(node)->changes + store_damage_changes(node->store) +
+    uint64_t changes = replica_incomplete(node)->changes + store_damage_changes(node->store) +
                        store_unreadable_changes(node->store);
     if (changes != losses->told_changes)
         loss_note_own_change(node);
@@ -47,17 +47,18 @@ static void tell_replicas(struct node *node) {
 
 static void log_report(struct node *node) {
     struct losses *losses = &node->repair->losses;
-    const struct holes *holes = replica_holes(node);
-    if (holes->reported > 0 && !losses->is_logged) {
+    const struct incomplete_ranges *incomplete = replica_incomplete(node);
+    if (incomplete->reported > 0 && !losses->is_logged) {
         MARK(node, LOSS_REPORTED);
         narrate(node, NOTE_ERROR,
                 "may have lost acknowledged writes, because other replicas lack the same data: "
                 "bring a disk back, or run `dunlin cluster accept-loss`");
     }
-    losses->is_logged = holes->count > 0 && (losses->is_logged || holes->reported > 0);
+    losses->is_logged = incomplete->count > 0 && (losses->is_logged || incomplete->reported > 0);
 }
 
-/* A damage that the node has yet to take has no holes, so it waits for the next acceptance. */
+/* A damage that the node has yet to take has no incomplete ranges, so it waits for the next
+ * acceptance. */
 static void accept(struct node *node, const struct acceptance *acceptance) {
     uint64_t last_damage = min_u64(acceptance->last_damage, node->repair->healing.last_taken);
     bool ends_damage =
@@ -66,15 +67,15 @@ static void accept(struct node *node, const struct acceptance *acceptance) {
         only_copy_give_up(node, last_damage);
     if (acceptance->has_map && map_doubt_needs_operator(node))
         map_doubt_set(node, false);
-    bool closes_holes = loss_accept(node, acceptance->holes);
-    MARK_IF(node, closes_holes || ends_damage, LOSS_ACCEPTED);
+    bool closes_ranges = loss_accept(node, acceptance->incomplete);
+    MARK_IF(node, closes_ranges || ends_damage, LOSS_ACCEPTED);
     MARK_IF(node, acceptance->has_news, ACCEPTANCE_OUTDATED);
-    if (closes_holes || (acceptance->blocks.size > 0 && node->repair->losses.bad_blocks > 0))
+    if (closes_ranges || (acceptance->blocks.size > 0 && node->repair->losses.bad_blocks > 0))
         narrate(node, NOTE_WARNING, "goes on without its lost data, as the operator has asked");
 }
 
-/* A block that is given up becomes a hole once the manifest has it. So the others are told first,
- * while it still counts as unreadable. */
+/* A block that is given up becomes an incomplete range once the manifest has it. So the others are
+ * told first, while it still counts as unreadable. */
 void losses_look(struct node *node) {
     struct losses *losses = &node->repair->losses;
     struct acceptance acceptance = {0};
@@ -107,6 +108,6 @@ enum accept_answer losses_accept(struct node *node, struct bytes description, ui
 }
 
 bool losses_are_reported(const struct node *node) {
-    return replica_holes(node)->reported > 0 || node->repair->losses.bad_blocks > 0 ||
+    return replica_incomplete(node)->reported > 0 || node->repair->losses.bad_blocks > 0 ||
            map_doubt_needs_operator(node);
 }

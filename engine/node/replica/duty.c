@@ -35,7 +35,7 @@ static enum replica_obstacle to_promise(const struct node *node, uint16_t partit
 /* The damaged range comes last, because it spares the keys outside it. */
 static enum replica_obstacle to_vote(const struct node *node, uint16_t partition,
                                      const struct keyspace *keyspace) {
-    const struct holes *holes = &node->replica->loss.holes;
+    const struct incomplete_ranges *incomplete = &node->replica->loss.incomplete;
     uint32_t index = (uint32_t)(keyspace - node->keyspaces);
     enum replica_obstacle obstacle = to_read(node, partition, keyspace);
     if (obstacle == OBSTACLE_NONE)
@@ -46,16 +46,17 @@ static enum replica_obstacle to_vote(const struct node *node, uint16_t partition
         return OBSTACLE_END_OF_LOG;
     if (loss_may_be_outdated(node, partition, keyspace))
         return OBSTACLE_UNHEARD_REPLICAS;
-    if ((holes_in(holes, partition) >> index & 1) == 0)
+    if ((incomplete_in(incomplete, partition) >> index & 1) == 0)
         return OBSTACLE_NONE;
-    return hole_is_whole(&holes->of[partition], index) ? OBSTACLE_HOLE : OBSTACLE_DAMAGED_RANGE;
+    return incomplete_is_any_key(&incomplete->of[partition], index) ? OBSTACLE_INCOMPLETE
+                                                                    : OBSTACLE_DAMAGED_RANGE;
 }
 
 static enum replica_obstacle to_raise_watermark(const struct node *node, uint16_t partition) {
     if (trust_obstacle(&node->replica->trust, TRUST_WATERMARK, partition).reason != TRUST_OK)
         return OBSTACLE_OUT_OF_SYNC;
-    if (holes_in(&node->replica->loss.holes, partition) != 0)
-        return OBSTACLE_HOLE;
+    if (incomplete_in(&node->replica->loss.incomplete, partition) != 0)
+        return OBSTACLE_INCOMPLETE;
     if (newer_members_are_awaited(node))
         return OBSTACLE_UNHEARD_REPLICAS;
     return recount_is_wanted(&node->replica->recount, partition) ? OBSTACLE_WRONG_TREE
@@ -63,15 +64,15 @@ static enum replica_obstacle to_raise_watermark(const struct node *node, uint16_
 }
 
 /* Nobody waits until a leaving node is refilled. But it must not take a loss along unreported, nor
- * an only copy that a returning volume has brought. */
+ * an only copy that a returning disk has brought. */
 static enum replica_obstacle to_hand_on(const struct node *node, uint16_t partition) {
-    const struct holes *holes = &node->replica->loss.holes;
-    if (holes->of[partition].reported != 0)
+    const struct incomplete_ranges *incomplete = &node->replica->loss.incomplete;
+    if (incomplete->of[partition].reported != 0)
         return OBSTACLE_REPORTED_LOSS;
     if (member_parting(node, node->self) == MEMBER_STAYS)
-        return holes_in(holes, partition) != 0 ? OBSTACLE_HOLE : OBSTACLE_NONE;
-    if (holes->of[partition].hopeless != 0)
-        return OBSTACLE_HOLE;
+        return incomplete_in(incomplete, partition) != 0 ? OBSTACLE_INCOMPLETE : OBSTACLE_NONE;
+    if (incomplete->of[partition].hopeless != 0)
+        return OBSTACLE_INCOMPLETE;
     return trust_is_out_of_sync(&node->replica->trust, partition) &&
                    only_copy_is_handed_over(node, partition)
                ? OBSTACLE_OUT_OF_SYNC
@@ -79,8 +80,9 @@ static enum replica_obstacle to_hand_on(const struct node *node, uint16_t partit
 }
 
 static enum replica_obstacle to_drop(const struct node *node) {
-    return node->identity.is_valid && !node->replica->loss.holes.doubts_map ? OBSTACLE_NONE
-                                                                            : OBSTACLE_DOUBTED_MAP;
+    return node->identity.is_valid && !node->replica->loss.incomplete.doubts_map
+               ? OBSTACLE_NONE
+               : OBSTACLE_DOUBTED_MAP;
 }
 
 enum replica_obstacle replica_obstacle(const struct node *node, enum replica_duty duty,

@@ -3,7 +3,7 @@
  *     to                    it must
  *     answer a read         be in sync (loss/trust.h), and have heard the replicas that are up
  *     promise a ballot      know the ballots that it may have promised before (voting.h)
- *     vote with its value   do both, and lack no write that it has acknowledged (loss/holes.h)
+ *     vote with its value   do both, and lack no write that it has acknowledged (loss/incomplete.h)
  *     raise a watermark     be in sync with every peer, lack no write, and have a true tree
  *     hand a partition on   take no loss along (readiness.h)
  *     drop a partition      be sure of its cluster map (loss/map_doubt.h)
@@ -25,8 +25,8 @@ enum replica_obstacle {
     OBSTACLE_UNKNOWN_PROMISES,
     OBSTACLE_UNHEARD_REPLICAS, /* They may know that this disk is outdated. */
     OBSTACLE_END_OF_LOG,       /* Its last records may be lost. */
-    OBSTACLE_HOLE,
-    OBSTACLE_DAMAGED_RANGE, /* a hole in some keys only */
+    OBSTACLE_INCOMPLETE,
+    OBSTACLE_DAMAGED_RANGE, /* an incomplete range in some keys only */
     OBSTACLE_REPORTED_LOSS,
     OBSTACLE_WRONG_TREE,
     OBSTACLE_DOUBTED_MAP,

@@ -1,7 +1,7 @@
 /* leftovers: when a node may remove keys that its map gives to other replicas.
  *
  * A directory that has taken part in the move knows that the next replicas have those keys. Any
- * other may have their last copy: a volume, snapshot or backup from before the move, or a node that
+ * other may have their last copy: a disk, snapshot or backup from before the move, or a node that
  * has missed it. So it first turns them into hints (repair/hints/leftover_hints.h).
  *
  *     NONE --a move that it has seen through-----------------------------------> RELEASED

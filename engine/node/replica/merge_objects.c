@@ -192,7 +192,7 @@ static bool may_outvote(const struct node *node, const struct merge *merge) {
     return is_restated && merge->write->target == 0 &&
            keyspace_is_ever_linearizable(merge->place.keyspace) &&
            (trust_is_out_of_sync(&node->replica->trust, merge->place.partition) ||
-            loss_has_hole(node, &merge->place, node->self));
+            loss_is_incomplete(node, &merge->place, node->self));
 }
 
 /* Whether join_objects() would only find that the bytes that came are to be stored. */

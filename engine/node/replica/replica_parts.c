@@ -6,8 +6,8 @@ const struct trust *replica_trust(const struct node *node) {
     return &node->replica->trust;
 }
 
-const struct holes *replica_holes(const struct node *node) {
-    return &node->replica->loss.holes;
+const struct incomplete_ranges *replica_incomplete(const struct node *node) {
+    return &node->replica->loss.incomplete;
 }
 
 const struct loss_state *replica_loss(const struct node *node) {

@@ -12,7 +12,7 @@
 struct node;
 
 const struct trust *replica_trust(const struct node *node);
-const struct holes *replica_holes(const struct node *node);
+const struct incomplete_ranges *replica_incomplete(const struct node *node);
 const struct loss_state *replica_loss(const struct node *node);
 const struct hints *replica_hints(const struct node *node);
 const struct recount *replica_recount(const struct node *node);

@@ -99,7 +99,7 @@ enum store_status replica_store_collect(struct node *node, const struct store_ba
 }
 
 void replica_save_again(struct node *node) {
-    node->replica->loss.holes.is_unsaved = true;
+    node->replica->loss.incomplete.is_unsaved = true;
     node->replica->trust.unsaved = true;
     horizon_save_again(node);
     node->replica->clock_lead.due = (struct instant){0};

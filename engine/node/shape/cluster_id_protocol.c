@@ -107,7 +107,7 @@ static void agree(struct node *node) {
     /* A new identity would refuse the members that have joined since a backup. */
     if (cluster_id_is_settled(own) || newer_members_are_awaited(node))
         return;
-    /* The volume of an empty member may yet return, and a new identity would refuse it. */
+    /* The disk of an empty member may yet return, and a new identity would refuse it. */
     if (is_restored_in_part(node))
         *own = (struct cluster_id){.value = own->value, .follows_restore = own->follows_restore};
     else if (is_self(node, first))

@@ -37,7 +37,7 @@ bool empty_node_is_in_sync(const struct placed_request *request, uint32_t node) 
     const struct uptime *uptime = request->history->truth.uptime;
     struct key_replicas own;
     bool abstains = (request->takes_ballot || request->history->keys[request->key].has_ballots) &&
-                    uptime->nodes[node].unholed_since >= request->begun;
+                    uptime->nodes[node].complete_since >= request->begun;
     abstains |= uptime->nodes[node].lacked_unsynced_at > request->begun;
     if (!abstains && !empty_node_may_have_to_learn(request->history, node))
         return true;

@@ -33,7 +33,7 @@ void truth_consensus_destroy(struct truth_consensus *consensus);
 void truth_consensus_note_map(struct history *history, const struct cluster_map *map, uint64_t now);
 /* A fault has taken synced data from the node. */
 void truth_consensus_note_loss(struct history *history, uint32_t node, uint64_t now);
-/* The node has its volume back, and the members can tell it what it has missed. */
+/* The node has its disk back, and the members can tell it what it has missed. */
 void truth_consensus_note_return(struct history *history, uint32_t node, uint64_t now);
 /* The node starts without data or promises that it had synced, and need not notice. */
 void truth_consensus_note_silent_loss(struct history *history, uint32_t node, uint64_t now);

@@ -24,8 +24,8 @@ void truth_note_emptied(struct history *history, uint32_t node);
 void truth_note_blank(struct history *history, uint32_t node);
 /* The node meets its peers, so its disk may be blank no longer. */
 void truth_note_refilling(struct history *history, uint32_t node);
-/* The node's disk is replaced by an older one. True when it is a volume that returns, in a cluster
- * that could note its absence. */
+/* The node's disk is replaced by an older one. True when it is the original that returns, in a
+ * cluster that could note its absence. */
 bool truth_note_older_disk(struct history *history, uint32_t node, bool is_volume, uint64_t now);
 /* A loss of power may take what the node has learnt of the others in its first moments. */
 void truth_note_unsettled(struct history *history, uint32_t node, uint64_t now);

@@ -197,7 +197,7 @@ bool uptime_drains_calmly(const struct uptime *uptime, uint32_t node) {
     return uptime->links_changed_at < since;
 }
 
-/* A node detects no failure while it is paused, and takes no silence of that time for one. */
+/* A node ignores the heartbeats that it has missed while it was paused itself. */
 static bool has_been_absent(const struct history *history, uint32_t observer, struct spell spell,
                             uint64_t begun) {
     uint64_t since = larger_of(spell.since, history->truth.uptime->nodes[observer].resumed_at);

@@ -61,9 +61,10 @@ struct node_uptime {
     /* When the node last found a loss, or missed a map. `has_settled` says whether, since then or
      * since its disk was empty, it has had its floor and all partitions long enough to remember. */
     uint64_t doubted_at;
-    uint64_t unholed_since; /* Since then, no hole or broken log has kept the node from voting. */
+    uint64_t complete_since;     /* Since then, no loss or broken log has kept it from voting. */
     uint64_t lacked_unsynced_at; /* It last compared for writes that a power loss has taken. */
-    uint64_t hole_changes, holes_changed_at; /* the node's own count, and when that last grew */
+    uint64_t incomplete_changes,
+        incomplete_changed_at; /* the node's own count, and when that last grew */
     bool has_settled;
     uint32_t starts; /* of its process */
     /* The peers whose welcome has reached the node, and those whose write floor has reached it

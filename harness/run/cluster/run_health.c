@@ -48,7 +48,7 @@ bool look_take(struct look *look, struct run *run) {
             return false;
         node_set_add(&look->serving, index);
         uint64_t words[] = {index, record->whole_since, record->replanned_at, record->doubted_at,
-                            record->holes_changed_at};
+                            record->incomplete_changed_at};
         look->digest = hash64_seeded(bytes_of(words, sizeof words), look->digest);
     }
     return true;

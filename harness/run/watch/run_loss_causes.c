@@ -3,7 +3,7 @@
  *     a node reports a loss                 W replicas of that keyspace lacked data at one time,
  *                                           or the node has served by a map that its old disk had
  *     W replicas lose their disks at once   a node reports it, even if no write was lost
- *     all volumes that left at once return  linearizable keyspaces report nothing any more
+ *     all disks that left at once return    linearizable keyspaces report nothing any more
  *
  * A node lacks data from a fault until it has compared with all members. If it says so too early,
  * fewer reports have a cause. If it never says so, the oracle `repair` fails. */
@@ -27,7 +27,7 @@ struct loss_watch {
     /* These nodes were without their disks at one time, under this map. */
     struct node_set blank;
     uint64_t blank_at, map;
-    /* These volumes left a whole cluster at one time, under this map. */
+    /* These disks left a whole cluster at one time, under this map. */
     struct absence {
         struct node_set nodes;
         uint64_t at, map, replacements;
@@ -108,14 +108,14 @@ static void note_lacking(struct run *run) {
         *LIST_ADD(&watch->together) = lacking;
 }
 
-/* Holes that the node reports as lost do not count, but they clear `is_whole`. */
+/* Incomplete ranges that the node reports as lost do not count, but they clear `is_whole`. */
 static bool has_compared(const struct node *node, bool *is_whole) {
     if (trust_count_to_sync(replica_trust(node)) > 0 || !node->identity.is_valid)
         return false;
     for (uint32_t i = 0; i < node->config.partition_count; i++) {
         struct keyspace_losses found = loss_of_member(node, node->self, (uint16_t)i);
         *is_whole &= found.lost == 0;
-        if ((found.holes & ~found.lost) != 0)
+        if ((found.incomplete & ~found.lost) != 0)
             return false;
     }
     return true;
@@ -174,7 +174,7 @@ static void note_blank(struct run *run) {
 
 /* --- a report ends with its cause ------------------------------------------------------------- */
 
-/* Whether those volumes have been back for long enough, and no disk has suffered anything else. */
+/* Whether those disks have been back for long enough, and no disk has suffered anything else. */
 static bool has_absence_ended(struct run *run, const struct look *look) {
     enum { SETTLING_SECONDS = 2 }; /* The simulated operator accepts a loss after three. */
     const struct absence *absence = &run->losses->absence;
@@ -193,7 +193,7 @@ static bool has_absence_ended(struct run *run, const struct look *look) {
     return has && !uptime_may_be_slow(history->truth.uptime, look->members, now - settling);
 }
 
-/* No stand-in can have voted while most replicas were away. */
+/* No temporary disk can have voted while most replicas were away. */
 static void check_ended(struct run *run, const struct look *look) {
     for (uint32_t index = 0; node_set_next(look->members, &index); index++) {
         const struct node *node = run->nodes[index].node;
@@ -283,7 +283,7 @@ void run_check_loss_causes(struct run *run, uint32_t host) {
     for (uint32_t partition = 0; partition < node->config.partition_count; partition++) {
         uint32_t lost = loss_of_member(node, node->self, (uint16_t)partition).lost;
         if (lost != 0 && truth_has_served_astray(run->history, host))
-            lost &= ~replica_holes(node)->of[partition].open[HOLE_DIVERGED];
+            lost &= ~replica_incomplete(node)->of[partition].open[INCOMPLETE_DIVERGED];
         for (uint32_t i = 0; lost != 0 && i < node->keyspace_count; i++) {
             const struct keyspace *keyspace = &node->keyspaces[i];
             if ((lost >> i & 1) == 0)

@@ -204,7 +204,7 @@ static bool is_calm(const struct look *look, uint64_t since) {
         const struct node_uptime *record = &uptime->nodes[node];
         if (record->map != uptime->nodes[look->seed].map || record->replanned_at >= since ||
             record->doubted_at >= since || record->informed_since >= since ||
-            record->holes_changed_at >= since || !obstacles_spare_hints(record->config) ||
+            record->incomplete_changed_at >= since || !obstacles_spare_hints(record->config) ||
             (record->whole_since >= since && record->whole_since != UINT64_MAX))
             return false;
         for (uint32_t other = 0; node_set_next(away, &other); other++) {
@@ -258,12 +258,14 @@ static bool lacks_vote(const struct look *look, const struct ended_request *requ
          index++) {
         const struct node *node = look->run->nodes[index].node;
         const struct keyspace *keyspace = keyspace_of(node, key);
-        uint32_t holes = loss_of_member(node, node->self, partition_of_key(node, key)).holes;
+        uint32_t incomplete =
+            loss_of_member(node, node->self, partition_of_key(node, key)).incomplete;
         struct roles roles;
         if (!keyspace->config.linearizable &&
             claims_roles(run_claims(look->run), index, request->key, &roles) &&
             node_set_has(roles.owners, index) &&
-            ((holes >> (keyspace - node->keyspaces) & 1) != 0 || !roles.standing.knows_promises))
+            ((incomplete >> (keyspace - node->keyspaces) & 1) != 0 ||
+             !roles.standing.knows_promises))
             return true;
     }
     return false;

@@ -132,20 +132,22 @@ void run_watch_uptime(struct run *run, const struct watched_step *step) {
     node_set_add(&run->history->nodes_opened, host);
     truth_note_serving(run->history, host, record->map);
     note_state(&record->whole_since,
-               trust_count_to_sync(replica_trust(node)) + replica_holes(node)->count == 0, now);
-    bool has_hole = replica_holes(node)->count > 0 && truth_data_lost_at(run->history, host) != 0;
+               trust_count_to_sync(replica_trust(node)) + replica_incomplete(node)->count == 0,
+               now);
+    bool is_incomplete =
+        replica_incomplete(node)->count > 0 && truth_data_lost_at(run->history, host) != 0;
     bool doubts_log =
         replica_loss(node)->doubts_log && may_still_compare(run, node) &&
         (run->history->power_lost_at[host] != 0 || truth_data_lost_at(run->history, host) != 0);
-    note_state(&record->unholed_since, !has_hole && !doubts_log, now);
+    note_state(&record->complete_since, !is_incomplete && !doubts_log, now);
     if (doubts_log && replica_loss(node)->lacks_unsynced)
         record->lacked_unsynced_at = now;
-    if (has_hole && injector_awaits_volume(run->injector))
+    if (is_incomplete && injector_awaits_volume(run->injector))
         record->doubted_at = now;
-    uint64_t changes = 2 * replica_holes(node)->changes + doubts_log;
-    if (changes != record->hole_changes) {
-        record->hole_changes = changes;
-        record->holes_changed_at = now;
+    uint64_t changes = 2 * replica_incomplete(node)->changes + doubts_log;
+    if (changes != record->incomplete_changes) {
+        record->incomplete_changes = changes;
+        record->incomplete_changed_at = now;
         run_check_loss_causes(run, host);
     }
     bool reports = truth_last_loss(run->history) != 0 &&

@@ -1,8 +1,8 @@
 # Only n1 knows that n3 and n4 had other disks, and it reaches n3 first. n3 must not heal from n4,
 # which takes n1 for dead, or n4 would heal from n3 next, and nobody would report the loss.
-# proof: engine/node/replica/loss/holes.c
-# - : directories_merge(known, &note)))
-# + : note.member == told->member && directories_merge(known, &note)))
+# proof: engine/node/replica/loss/incomplete.c
+# - : directories_merge(known, &record)))
+# + : record.member == told->member && directories_merge(known, &record)))
 name: emptied_replicas_hear_of_it_in_turn
 seed_offset: 70265
 duration: 3768130us

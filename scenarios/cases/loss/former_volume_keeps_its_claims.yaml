@@ -1,8 +1,8 @@
 # A former volume that was mounted by mistake keeps its claims, so a report outlasts the return of
 # the right ones.
-# proof: engine/node/replica/loss/holes.c
-# - if (is_new || (is_claimed && !was_claimed))
-# + if (is_new || (is_claimed && !was_claimed && is_new))
+# proof: engine/node/replica/loss/incomplete.c
+# - if (is_new || (is_listed && !was_listed))
+# + if (is_new || (is_listed && !was_listed && is_new))
 # scenario: drawn/drawn_operators by margins
 name: former_volume_keeps_its_claims
 duration: 91096792176ns

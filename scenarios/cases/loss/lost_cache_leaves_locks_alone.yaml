@@ -1,8 +1,8 @@
 # Disks are replaced in turn beside a keyspace with one replica. Its loss must not keep the replicas
 # of the locks from refilling each other.
-# proof: engine/node/replica/loss/holes_codec.c
-# - holes_list(holes, 1U << i,
-# + holes_list(holes, ~0U,
+# proof: engine/node/replica/loss/incomplete_codec.c
+# - incomplete_list(incomplete, 1U << i,
+# + incomplete_list(incomplete, ~0U,
 name: lost_cache_leaves_locks_alone
 duration: 3s
 cluster:

@@ -1,6 +1,6 @@
 # Two more disks go just as n6 has refilled. Its statement is still under way, so n8 counted it
 # among the replicas that lack data, and reported a loss that had no cause.
-# proof: engine/node/replica/loss/holes.c
+# proof: engine/node/replica/loss/incomplete.c
 # - next.hopeless & (reported | ~view->withheld);
 # + next.hopeless | (reported & 0);
 name: report_by_an_outdated_statement

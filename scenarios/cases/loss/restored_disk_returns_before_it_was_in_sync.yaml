@@ -1,9 +1,9 @@
 # n1 is restored while n3 is down, so it cannot get in sync. When that directory returns after a
 # stand-in, it is an outdated volume, and not one more restore. At cluster version 13, no log
 # position gives it away.
-# proof: engine/node/replica/loss/holes.c
-# - if (is_news && note->id != holes->directories.own)
-# + if (is_news && note->id != holes->directories.own && !holes->is_restored)
+# proof: engine/node/replica/loss/incomplete.c
+# - if (is_news && record->id != incomplete->directories.own)
+# + if (is_news && record->id != incomplete->directories.own && !incomplete->is_restored)
 name: restored_disk_returns_before_it_was_in_sync
 duration: 9s
 cluster:

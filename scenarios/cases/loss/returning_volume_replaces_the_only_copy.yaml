@@ -1,6 +1,6 @@
 # n3 starts without its volume, and takes a write of which it keeps the only copy. Then the volume
 # is mounted over that copy, and n3 must report the loss.
-# proof: engine/node/replica/loss/holes.c
+# proof: engine/node/replica/loss/incomplete.c
 # - has_all_votes ? ~by_consensus
 # + has_all_votes ? 0 * by_consensus
 name: returning_volume_replaces_the_only_copy

@@ -1,6 +1,6 @@
 # Two volumes are absent, so their stand-ins never vote. When both return at once, locks work
 # without an operator.
-# proof: engine/node/replica/loss/holes.c
+# proof: engine/node/replica/loss/incomplete.c
 # - has_all_votes ? ~by_consensus
 # + has_all_votes ? by_consensus
 name: two_volumes_of_record_end_the_loss

@@ -1,10 +1,10 @@
 # Only n2 and the directory that stands in for n1's volume have the last writes. The volume returns
 # beside n3 while n2 is down, and the two must not form a majority. At cluster version 13, no
 # log position gives the volume away.
-# proof: engine/node/replica/loss/holes.c
-# - bool is_news = directories_merge(&holes->directories, note);
-# + bool is_news = directories_merge(&holes->directories, note) &&
-# + (note->id == holes->directories.own || !holes->was_confirmed);
+# proof: engine/node/replica/loss/incomplete.c
+# - bool is_news = directories_merge(&incomplete->directories, record);
+# + bool is_news = directories_merge(&incomplete->directories, record) &&
+# + (record->id == incomplete->directories.own || !incomplete->was_confirmed);
 name: volume_returns_after_its_stand_in_has_voted
 duration: 5s
 cluster:

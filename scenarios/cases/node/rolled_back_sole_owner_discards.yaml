@@ -7,7 +7,7 @@
 # follow(struct node *node, const struct map_contents *map, uint64_t f bool missed = owned &&
 # has_missed_move(&was, &set, map->is_joint); MARK_IF(node, missed || (owned && !stayed),
 # OWNERSHIP_INTERRUPTED); trust_replicas_changed(trust, partition, stayed); - if (missed) -
-# replica_note_loss(node, LOSS_MISSED_MOVE, partition); if (replica_holes(node)->is_restored)
+# replica_note_loss(node, LOSS_MISSED_MOVE, partition); if (replica_incomplete(node)->is_restored)
 # miss_keys_beyond_backup(node, partition, was.owned); changes->has_any = true;
 # proof: engine/node/holdings.c
 # - if (missed) replica_note_loss(node, LOSS_MISSED_MOVE, partition);

@@ -1,7 +1,7 @@
-# An acceptance also closes holes that have appeared since the operator looked.
+# An acceptance also closes incomplete ranges that have appeared since the operator looked.
 # proof: engine/node/repair/acceptance.c
 # - } acceptance->has_news |= has_news(acceptance, node);
-# + } for (uint32_t i = 0; i < node->config.partition_count; i++) acceptance->holes[i] =
+# + } for (uint32_t i = 0; i < node->config.partition_count; i++) acceptance->incomplete[i] =
 # + lost_in(node, i); acceptance->has_news |= has_news(acceptance, node);
 # scenario: drawn/drawn_operators cases/repair/disk_is_lost_during_an_acceptance by margins
 name: acceptance_takes_a_later_loss

@@ -1,7 +1,7 @@
 # Every member loses the maps of a finished move. n4 must not drop the last copy of a write by the
 # older map.
 # proof: engine/node/replica/duty.c
-# - && !node->replica->loss.holes.doubts_map
+# - && !node->replica->loss.incomplete.doubts_map
 # +
 name: all_members_forget_a_move
 seed_offset: 844396

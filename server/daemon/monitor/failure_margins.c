@@ -25,7 +25,7 @@ static void describe_members(struct node *node, struct copies *copies) {
         if (member == node_self(node))
             describe_self(node, copies, place);
         else
-            copies_describe_holes(copies, place, node, member);
+            copies_describe_incomplete(copies, place, node, member);
     }
 }
 
@@ -60,10 +60,10 @@ static uint64_t digest_of(const struct node *node, const struct copies *copies) 
     uint64_t digest = node_map_version(node);
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
         digest = hash64_seeded(parts[i], digest);
-    for (uint32_t i = 0; i < copies->holes.count; i++) {
-        const struct keyspace_holes *holes = &copies->holes.items[i];
-        digest = hash64_seeded(holes->scope.prefix, digest + holes->scope.database);
-        digest = hash64_seeded(bytes_of(holes->lacks, parts[1].size), digest);
+    for (uint32_t i = 0; i < copies->incomplete.count; i++) {
+        const struct keyspace_incomplete *incomplete = &copies->incomplete.items[i];
+        digest = hash64_seeded(incomplete->scope.prefix, digest + incomplete->scope.database);
+        digest = hash64_seeded(bytes_of(incomplete->lacks, parts[1].size), digest);
     }
     return digest;
 }

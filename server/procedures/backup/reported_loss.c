@@ -18,12 +18,12 @@ static uint64_t count_lost_partitions(const struct cluster_view *view) {
 /* A member's own count stands if `status` cannot reach it, or the loss has been accepted since. */
 uint64_t reported_loss_find(struct tool *tool, const struct member_links *links) {
     const struct cluster_access *access = links->client.access;
-    uint64_t lost = 0, holes = 0;
+    uint64_t lost = 0, incomplete = 0;
     for (uint32_t i = 0; i < links->count; i++) {
         lost = max_u64(lost, links->items[i].info.partitions_with_losses.number);
-        holes += links->items[i].info.partitions_with_holes.number;
+        incomplete += links->items[i].info.partitions_with_holes.number;
     }
-    if (lost + holes == 0)
+    if (lost + incomplete == 0)
         return 0;
     STEPS(struct cluster_view view;) {
         AWAIT(cluster_view_take(tool, &my->view, access->addresses, access->count));

@@ -9,7 +9,7 @@
 #include "server/procedures/backup/member_links.h"
 
 /* Returns the number of partitions that may lack writes, after naming their keyspaces on standard
- * error. Asks the members only if some member had a hole when it was connected. */
+ * error. Asks the members only if some member was incomplete when it was connected. */
 uint64_t reported_loss_find(struct tool *tool, const struct member_links *links);
 
 #endif

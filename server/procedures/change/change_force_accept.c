@@ -12,7 +12,8 @@ enum { PAUSE_MILLISECONDS = 250 };
 struct attempt {
     const struct named_losses *named;
     uint64_t map_version;
-    bool goes_on; /* A node lacks the forced map, or still has a hole that was named. */
+    bool
+        goes_on; /* A node lacks the forced map, or still has an incomplete range that was named. */
     char names[NODE_KEYSPACES_MAX][MAP_TEXT_MAX + 1];
     char *chosen[NODE_KEYSPACES_MAX];
 };
@@ -32,12 +33,12 @@ static bool is_as_shown(const struct cluster_view *shown, const struct cluster_v
 /* Whether every copy that lacks data in the partition was counted so. */
 static bool was_named(const struct named_losses *named, const struct cluster_view *now,
                       struct key_scope scope, uint32_t partition) {
-    const uint8_t *holes = copies_holes_of(&now->copies, scope);
+    const uint8_t *incomplete = copies_incomplete_of(&now->copies, scope);
     uint32_t at = named_losses_find(named, scope);
     if (at == named->view.keyspace_count || named->lacking[at] == NULL)
         return false;
     for (uint32_t node = 0; node < now->node_count; node++) {
-        if (holes[(size_t)partition * now->node_count + node] == 0)
+        if (incomplete[(size_t)partition * now->node_count + node] == 0)
             continue;
         uint32_t then = cluster_view_find(&named->view, now->nodes[node].name);
         if (!is_as_shown(&named->view, now, node) ||
@@ -48,19 +49,20 @@ static bool was_named(const struct named_losses *named, const struct cluster_vie
 }
 
 struct findings {
-    bool has_named_hole, has_named_loss, has_other_loss;
+    bool has_named_range, has_named_loss, has_other_loss;
 };
 
 static void examine(const struct named_losses *named, const struct cluster_view *now,
                     struct key_scope scope, struct findings *found) {
-    const uint8_t *holes = copies_holes_of(&now->copies, scope);
-    for (uint32_t partition = 0; holes != NULL && partition < now->partition_count; partition++) {
-        bool has_hole = false;
+    const uint8_t *incomplete = copies_incomplete_of(&now->copies, scope);
+    for (uint32_t partition = 0; incomplete != NULL && partition < now->partition_count;
+         partition++) {
+        bool is_incomplete = false;
         for (uint32_t node = 0; node < now->node_count; node++)
-            has_hole |= holes[(size_t)partition * now->node_count + node] != 0;
-        bool is_named = has_hole && was_named(named, now, scope, partition);
+            is_incomplete |= incomplete[(size_t)partition * now->node_count + node] != 0;
+        bool is_named = is_incomplete && was_named(named, now, scope, partition);
         bool is_lost = verdict_is_lost(&now->copies, scope, partition);
-        found->has_named_hole |= is_named;
+        found->has_named_range |= is_named;
         found->has_named_loss |= is_lost && is_named;
         found->has_other_loss |= is_lost && !is_named;
     }
@@ -85,7 +87,7 @@ static struct keyspace_names choose(const struct cluster_view *view, struct atte
             if (bytes_equal(view->keyspaces[j].config.name, name))
                 examine(attempt->named, view, keyspace_scope(&view->keyspaces[j].config), &found);
         }
-        attempt->goes_on |= found.has_named_hole && !found.has_other_loss;
+        attempt->goes_on |= found.has_named_range && !found.has_other_loss;
         if (!found.has_named_loss || found.has_other_loss)
             continue;
         (void)snprintf(attempt->names[i], sizeof attempt->names[i], "%.*s", (int)name.size,

@@ -11,8 +11,8 @@
 
 #include "server/procedures/change/change_force_losses.h"
 
-/* Ends when the named holes are closed, or after `patience` (0: no limit). Shows the losses that
- * stay reported. */
+/* Ends when the named incomplete ranges are closed, or after `patience` (0: no limit). Shows the
+ * losses that stay reported. */
 void change_force_accept(struct tool *tool, const struct cluster_access *access,
                          const struct named_losses *named, uint64_t map_version,
                          struct duration patience);

@@ -38,9 +38,9 @@ static void find_nodes(struct outlook *outlook) {
     }
 }
 
-/* A node that has just started on an empty disk may not know its holes yet, but it is not in sync
- * either. */
-static enum forced_copy copy_of(const struct outlook *outlook, const uint8_t *holes,
+/* A node that has just started on an empty disk may not know its incomplete ranges yet, but it is
+ * not in sync either. */
+static enum forced_copy copy_of(const struct outlook *outlook, const uint8_t *incomplete,
                                 uint32_t partition, uint32_t member) {
     if (outlook->fates[member].is_lost || outlook->map->members[member].standing == STANDING_LOST)
         return FORCED_COPY_IS_GIVEN_UP;
@@ -51,7 +51,7 @@ static enum forced_copy copy_of(const struct outlook *outlook, const uint8_t *ho
     bool lacks_data =
         node == outlook->named->view.node_count || copies->members[node].lacks_floor ||
         (*copies_lack(copies, partition, node) & COPY_NOT_HELD) != 0 ||
-        (holes != NULL && holes[(size_t)partition * copies->member_count + node] != 0);
+        (incomplete != NULL && incomplete[(size_t)partition * copies->member_count + node] != 0);
     return lacks_data ? FORCED_COPY_LACKS_DATA : FORCED_COPY_IS_WHOLE;
 }
 
@@ -74,14 +74,15 @@ static void note_partition(const struct outlook *outlook, const struct keyspace_
 
 static uint32_t count_partitions(const struct outlook *outlook,
                                  const struct keyspace_config *keyspace) {
-    const uint8_t *holes = outlook->named != NULL ? copies_holes_of(&outlook->named->view.copies,
-                                                                    keyspace_scope(keyspace))
-                                                  : NULL;
+    const uint8_t *incomplete =
+        outlook->named != NULL
+            ? copies_incomplete_of(&outlook->named->view.copies, keyspace_scope(keyspace))
+            : NULL;
     enum forced_copy copies[MAP_MEMBERS_MAX];
     uint32_t count = 0;
     for (uint32_t partition = 0; partition < outlook->map->partition_count; partition++) {
         for (uint32_t i = 0; i < outlook->map->member_count; i++)
-            copies[i] = copy_of(outlook, holes, partition, i);
+            copies[i] = copy_of(outlook, incomplete, partition, i);
         if (!forced_loss_is_possible(outlook->map, keyspace, partition, copies))
             continue;
         count++;

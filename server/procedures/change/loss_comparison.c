@@ -4,10 +4,10 @@ enum { LOST = COPY_IS_HOPELESS | COPY_IS_LOST };
 
 static uint8_t lack_of(const struct cluster_view *view, uint32_t node, struct key_scope keyspace,
                        uint32_t partition) {
-    const uint8_t *holes = copies_holes_of(&view->copies, keyspace);
-    if (holes == NULL || node == view->node_count || partition >= view->partition_count)
+    const uint8_t *incomplete = copies_incomplete_of(&view->copies, keyspace);
+    if (incomplete == NULL || node == view->node_count || partition >= view->partition_count)
         return 0;
-    return holes[(size_t)partition * view->node_count + node];
+    return incomplete[(size_t)partition * view->node_count + node];
 }
 
 bool losses_meet_keyspace(const struct cluster_view *view, uint32_t node, uint32_t keyspace) {
@@ -19,7 +19,7 @@ bool losses_meet_keyspace(const struct cluster_view *view, uint32_t node, uint32
     return false;
 }
 
-/* A node with a hole that has restarted may be on another disk. */
+/* A node with an incomplete range that has restarted may be on another disk. */
 static bool lacks_more(const struct cluster_view *shown, const struct cluster_view *now,
                        struct key_scope keyspace, uint32_t partition) {
     for (uint32_t i = 0; i < now->node_count; i++) {

@@ -201,26 +201,26 @@ static void take_copies(struct cluster_view *view) {
 }
 
 /* Under the first map, nodes may list their keyspaces in different orders. */
-static void add_holes(struct cluster_view *view, uint32_t member, uint64_t partition,
-                      struct keyspace_losses found) {
+static void add_ranges(struct cluster_view *view, uint32_t member, uint64_t partition,
+                       struct keyspace_losses found) {
     const redisReply *keyspaces = view->answers[member].keyspaces;
     for (uint32_t i = 0;
          partition < view->partition_count && i < keyspaces->elements && i < NODE_KEYSPACES_MAX;
          i++)
-        copies_add_hole(&view->copies, node_answer_scope(keyspaces->element[i]),
-                        (uint32_t)partition, member, found, i);
+        copies_add_incomplete(&view->copies, node_answer_scope(keyspaces->element[i]),
+                              (uint32_t)partition, member, found, i);
 }
 
-static void take_holes(struct cluster_view *view, uint32_t member) {
-    const struct pages *pages = &view->answers[member].holes;
+static void take_incomplete(struct cluster_view *view, uint32_t member) {
+    const struct pages *pages = &view->answers[member].incomplete;
     for (uint32_t page = 0; page < pages->count; page++) {
         for (size_t i = 0; i < pages->replies[page]->elements; i++) {
             redisReply **row = pages->replies[page]->element[i]->element;
             if (pages->replies[page]->element[i]->elements >= 4)
-                add_holes(view, member, (uint64_t)row[0]->integer,
-                          (struct keyspace_losses){(uint32_t)row[1]->integer,
-                                                   (uint32_t)row[2]->integer,
-                                                   (uint32_t)row[3]->integer});
+                add_ranges(view, member, (uint64_t)row[0]->integer,
+                           (struct keyspace_losses){(uint32_t)row[1]->integer,
+                                                    (uint32_t)row[2]->integer,
+                                                    (uint32_t)row[3]->integer});
         }
     }
 }
@@ -252,7 +252,7 @@ bool cluster_copies_take(struct cluster_view *view) {
     take_copies(view);
     for (uint32_t member = 0; member < view->node_count; member++) {
         if (view->nodes[member].agrees)
-            take_holes(view, member);
+            take_incomplete(view, member);
     }
     take_shares(view);
     return true;

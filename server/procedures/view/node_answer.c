@@ -85,7 +85,7 @@ static bool ask_copies(struct tool *tool, struct client *client, struct node_ans
         AWAIT(tool_pause(tool, SAMPLE_MILLISECONDS));
         AWAIT(answers = ask_pages(tool, client, answer, "COPIES", &answer->copies[1]));
         if (answers && answer->info.partitions_with_holes.text != NULL)
-            AWAIT(answers = ask_pages(tool, client, answer, "HOLES", &answer->holes));
+            AWAIT(answers = ask_pages(tool, client, answer, "HOLES", &answer->incomplete));
         /* Again, so that its version of the map is at least that of all the other answers. */
         if (answers)
             AWAIT(answers = ask_info(tool, client, answer));
@@ -126,7 +126,7 @@ void node_answer_free(struct node_answer *answer) {
     for (uint32_t i = 0; i < SAMPLES; i++)
         free_pages(&answer->copies[i]);
     free_pages(&answer->preferences);
-    free_pages(&answer->holes);
+    free_pages(&answer->incomplete);
     cluster_map_destroy(answer->map);
     *answer = (struct node_answer){0};
 }

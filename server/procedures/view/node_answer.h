@@ -39,7 +39,7 @@ struct node_answer {
     redisReply *settings;         /* for differing_settings.h; null when none differs */
     struct pages copies[SAMPLES]; /* a moment apart: what has changed is being written */
     struct pages preferences;
-    struct pages holes;
+    struct pages incomplete;
     struct cluster_map *map; /* with the preferences; null until the cluster is first changed */
 };
 

@@ -1,16 +1,16 @@
-/* Runs the rule for lost data (holes.h) through every history of one partition. Nodes stop and
- * start, take a write, compare, lose a disk, run without their volume, get it back, and go back to
- * a snapshot or a backup. All volumes may be absent at once, and the operator accepts reports. The
+/* Runs the rule for lost data (incomplete.h) through every history of one partition. Nodes stop and
+ * start, take a write, compare, lose a disk, run without their disk, get it back, and go back to
+ * a snapshot or a backup. All disks may be absent at once, and the operator accepts reports. The
  * last replica may hand its place to another node. Nodes that are up have met.
  *
- * No history may lose the write in silence, or report a loss without a cause, and the right volumes
+ * No history may lose the write in silence, or report a loss without a cause, and the right disks
  * end a report. A failure prints its steps. With a number as its argument, the program tries so
  * many faults. */
 #include "engine/base/bits.h"
 #include "engine/base/hash.h"
 #include "engine/base/id_map.h"
 #include "engine/base/memory.h"
-#include "engine/node/replica/loss/holes.h"
+#include "engine/node/replica/loss/incomplete.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -69,7 +69,7 @@ struct visit {
 struct rule {
     struct buffer record, statement;
     uint32_t intact, known[NODES]; /* a bit for each directory */
-    struct hole hole;
+    struct incomplete_range range;
 };
 static LIST_OF(struct rule) rules;
 static LIST_OF(struct visit) visits;
@@ -84,18 +84,19 @@ static uint32_t remember(uint64_t hash, uint32_t number) {
     return number;
 }
 
-static uint32_t freeze(struct holes *holes) {
-    struct rule rule = {.intact = holes->intact == NULL ? 0 : *holes->intact, .hole = *holes->of};
-    holes_check(holes);
-    holes_encode(holes, &rule.record);
-    statement_encode(holes, (struct own_damage){0}, 0, true, &rule.statement);
-    for (uint32_t i = 0; i < holes->directories.notes.count; i++) {
-        const struct directory *note = &holes->directories.notes.items[i];
-        rule.known[note->member - 1] |= 1U << note->id;
+static uint32_t freeze(struct incomplete_ranges *incomplete) {
+    struct rule rule = {.intact = incomplete->intact == NULL ? 0 : *incomplete->intact,
+                        .range = *incomplete->of};
+    incomplete_check(incomplete);
+    incomplete_encode(incomplete, &rule.record);
+    statement_encode(incomplete, (struct own_damage){0}, 0, true, &rule.statement);
+    for (uint32_t i = 0; i < incomplete->directories.records.count; i++) {
+        const struct directory *record = &incomplete->directories.records.items[i];
+        rule.known[record->member - 1] |= 1U << record->id;
     }
-    uint64_t hash = hash64_seeded(bytes_of(&rule.hole, sizeof rule.hole),
+    uint64_t hash = hash64_seeded(bytes_of(&rule.range, sizeof rule.range),
                                   hash64_seeded(buffer_bytes(&rule.record), rule.intact));
-    holes_deinit(holes);
+    incomplete_deinit(incomplete);
     if (recall(hash) == 0) {
         *LIST_ADD(&rules) = rule;
         return remember(hash, rules.count - 1);
@@ -105,21 +106,21 @@ static uint32_t freeze(struct holes *holes) {
     return recall(hash);
 }
 
-static struct holes new_holes(void) {
-    struct holes holes;
-    holes_init(&holes, 1);
-    holes_take_keyspaces(&holes, &(struct key_scope){0}, 1);
-    return holes;
+static struct incomplete_ranges new_incomplete(void) {
+    struct incomplete_ranges incomplete;
+    incomplete_init(&incomplete, 1);
+    incomplete_take_keyspaces(&incomplete, &(struct key_scope){0}, 1);
+    return incomplete;
 }
 
-static struct holes thaw(uint32_t number, uint32_t node) {
-    struct holes holes = new_holes();
+static struct incomplete_ranges thaw(uint32_t number, uint32_t node) {
+    struct incomplete_ranges incomplete = new_incomplete();
     struct reader record = reader_of(buffer_bytes(&rules.items[number].record));
-    holes_decode(&holes, node + 1, &record);
+    incomplete_decode(&incomplete, node + 1, &record);
     assert_true(reader_finished(&record));
-    holes.intact = memory_allocate(sizeof *holes.intact);
-    *holes.intact = rules.items[number].intact;
-    return holes;
+    incomplete.intact = memory_allocate(sizeof *incomplete.intact);
+    *incomplete.intact = rules.items[number].intact;
+    return incomplete;
 }
 
 /* --- calls of the rule ------------------------------------------------------------------------ */
@@ -159,7 +160,8 @@ struct call {
     uint32_t rules[NODES]; /* 0: that node is down */
 };
 
-static struct partition_view view_of(const struct call *call, const struct holes *holes,
+static struct partition_view view_of(const struct call *call,
+                                     const struct incomplete_ranges *incomplete,
                                      struct statement told[NODES]) {
     uint32_t self = 1U << call->node, up = 0;
     struct partition_view view = {.is_compared = call->is_compared, .has_newest_map = true};
@@ -178,7 +180,7 @@ static struct partition_view view_of(const struct call *call, const struct holes
         if (call->rules[i] != 0)
             assert_true(
                 statement_decode(buffer_bytes(&rules.items[call->rules[i]].statement), &told[i]));
-        statement_weigh(&told[i], &holes->directories);
+        statement_weigh(&told[i], &incomplete->directories);
         view.peers[i] = i == call->node ? NULL : &told[i];
     }
     return view;
@@ -186,33 +188,34 @@ static struct partition_view view_of(const struct call *call, const struct holes
 
 /* Returns twice the next rule's number, plus one if the node must compare again. */
 static uint32_t perform(const struct call *call) {
-    struct holes holes = thaw(call->rules[call->node], call->node);
+    struct incomplete_ranges incomplete = thaw(call->rules[call->node], call->node);
     struct statement told[NODES];
-    struct partition_view view = view_of(call, &holes, told);
+    struct partition_view view = view_of(call, &incomplete, told);
     bool compares = call->event >= IS_RESTORED ||
                     (call->event == HEARS &&
-                     holes_hear(&holes, &told[call->peer], shape.write == LINEARIZABLE));
-    if (call->event == GETS_ACCEPTANCE && holes.open > 0 && !holes_review(&holes, &view))
-        holes_accept(&holes, 0, 1);
+                     incomplete_hear(&incomplete, &told[call->peer], shape.write == LINEARIZABLE));
+    if (call->event == GETS_ACCEPTANCE && incomplete.open > 0 &&
+        !incomplete_review(&incomplete, &view))
+        incomplete_accept(&incomplete, 0, 1);
     if (call->event == HEARS_OF_LIFE)
-        holes_forget_sessions(&holes);
+        incomplete_forget_sessions(&incomplete);
     if (call->event == IS_RESTORED)
-        holes_begin_restored(&holes, call->peer);
+        incomplete_begin_restored(&incomplete, call->peer);
     if (call->event == MISSES_ORIGINAL)
-        holes_miss_original(&holes);
+        incomplete_miss_original(&incomplete);
     if (call->event == ROLLS_BACK)
-        holes_roll_back(&holes, call->peer);
+        incomplete_roll_back(&incomplete, call->peer);
     if (call->event == ENDS_SESSION)
-        holes_note_session(&holes, &view, call->peer, &told[call->peer]);
+        incomplete_note_session(&incomplete, &view, call->peer, &told[call->peer]);
     if (call->event == RESTARTS)
-        *holes.intact = 0;
+        *incomplete.intact = 0;
     if (call->event == GETS_MAP)
-        holes_replicas_changed(&holes);
-    view = view_of(call, &holes, told);
+        incomplete_replicas_changed(&incomplete);
+    view = view_of(call, &incomplete, told);
     view.is_compared &= !compares;
-    if (holes.open > 0 || call->event == GETS_ACCEPTANCE)
-        compares |= holes_review(&holes, &view);
-    return 2 * freeze(&holes) + compares;
+    if (incomplete.open > 0 || call->event == GETS_ACCEPTANCE)
+        compares |= incomplete_review(&incomplete, &view);
+    return 2 * freeze(&incomplete) + compares;
 }
 
 static void compare_anew(struct state *state, uint32_t node) {
@@ -240,8 +243,8 @@ static const struct rule *rule_of(const struct state *state, uint32_t node) {
 }
 
 static bool is_whole(const struct state *state, uint32_t node) {
-    const struct hole *hole = &rule_of(state, node)->hole;
-    return !state->of[node].disk.must_compare && hole_keyspaces(hole) == hole->dormant;
+    const struct incomplete_range *range = &rule_of(state, node)->range;
+    return !state->of[node].disk.must_compare && incomplete_keyspaces(range) == range->dormant;
 }
 
 static uint32_t nodes_up(const struct state *state) {
@@ -349,11 +352,11 @@ static void start(struct state *state, uint32_t node) {
 }
 
 static void give_empty_disk(struct state *state, uint32_t node, uint8_t id) {
-    struct holes holes = new_holes();
-    directories_take_own(&holes.directories, node + 1, id);
-    holes.was_confirmed = id == FIRST_DIRECTORY;
+    struct incomplete_ranges incomplete = new_incomplete();
+    directories_take_own(&incomplete.directories, node + 1, id);
+    incomplete.was_confirmed = id == FIRST_DIRECTORY;
     state->of[node].disk =
-        (struct disk){.rule = freeze(&holes),
+        (struct disk){.rule = freeze(&incomplete),
                       .id = id,
                       .phase = state->phase,
                       .is_behind = true,
@@ -366,7 +369,7 @@ static bool move_on(struct state *state) {
         return false;
     EACH(i) {
         bool leaves = (replicas_after(FILLING) >> i & 1) == 0;
-        if ((leaves && state->phase != BEFORE && rule_of(state, i)->hole.hopeless != 0) ||
+        if ((leaves && state->phase != BEFORE && rule_of(state, i)->range.hopeless != 0) ||
             ((!leaves || shape.n == 1) && state->phase == FILLING && !is_whole(state, i)))
             return false;
     }
@@ -425,7 +428,7 @@ static const char *judge_settled(struct state state) {
         }
     }
     EACH(i) {
-        reports |= rule_of(&state, i)->hole.reported != 0;
+        reports |= rule_of(&state, i)->range.reported != 0;
         is_stuck |= !is_whole(&state, i);
     }
     if (reports && has_right_volumes)
@@ -510,7 +513,7 @@ static void try_copy(const struct state *now, uint32_t at, uint32_t node, uint8_
 static void try_acceptance(const struct state *now, uint32_t at, uint32_t node) {
     struct state next = *now;
     if ((shape.events & ACCEPTS) == 0 || !now->of[node].is_up || now->of[node].disk.must_compare ||
-        rule_of(now, node)->hole.reported == 0)
+        rule_of(now, node)->range.reported == 0)
         return;
     next.is_accepted |= !now->of[node].disk.has_write;
     call_rule(&next, GETS_ACCEPTANCE, node, node);
@@ -533,7 +536,7 @@ static void try_disks(const struct state *now, uint32_t at, uint32_t node) {
     next = *now;
     give_empty_disk(&next, node, (uint8_t)(FIRST_DIRECTORY + next.faults--));
     compare_anew(&next, node);
-    /* A lost disk is a volume that never returns. */
+    /* A lost disk is an absent one that never returns. */
     if (member->shelf.id != 0)
         reach(next, at, 1U << node, "loses its disk");
     member->shelf = now->of[node].disk;
@@ -630,7 +633,7 @@ static void try_all_histories(struct shape chosen) {
     *LIST_ADD(&rules) = (struct rule){0};
     struct state first = first_state();
     for (reach(first, 0, 0, ""); at < visits.count && (problem = expand(at)) == NULL; at++)
-        reports += rule_of(&visits.items[at].state, 0)->hole.reported;
+        reports += rule_of(&visits.items[at].state, 0)->range.reported;
     printf("%u states, %u with a report\n", visits.count, reports);
     if (problem != NULL)
         print_backwards(at);

@@ -157,18 +157,19 @@ static void put_copies(struct session *session, uint32_t from, uint32_t to, stru
 }
 
 /* For each partition that has any: its number, and the fields of struct keyspace_losses. */
-static void put_holes(struct session *session, uint32_t from, uint32_t to, struct buffer *out) {
+static void put_incomplete(struct session *session, uint32_t from, uint32_t to,
+                           struct buffer *out) {
     struct buffer *rows = &session->scratch;
     uint32_t count = 0;
     buffer_clear(rows);
     for (uint32_t partition = from; partition < to; partition++) {
         struct keyspace_losses found =
             loss_of_member(session->node, node_self(session->node), (uint16_t)partition);
-        if ((found.holes | found.lost) == 0)
+        if ((found.incomplete | found.lost) == 0)
             continue;
         resp_put_array(rows, 4);
         resp_put_integer(rows, partition);
-        resp_put_integer(rows, found.holes);
+        resp_put_integer(rows, found.incomplete);
         resp_put_integer(rows, found.hopeless);
         resp_put_integer(rows, found.lost);
         count++;
@@ -240,7 +241,7 @@ bool command_cluster_copies(struct session *session, const struct call *call, st
     else if (command_word_is(what, "COPIES") && has_page)
         put_copies(session, (uint32_t)from, to, out);
     else if (command_word_is(what, "HOLES") && has_page)
-        put_holes(session, (uint32_t)from, to, out);
+        put_incomplete(session, (uint32_t)from, to, out);
     else
         return false;
     return true;

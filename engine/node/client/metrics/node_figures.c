@@ -86,8 +86,8 @@ void node_figures(const struct node *node, struct node_figures *figures) {
     figures->objects_unreadable = replica_unreadable_objects(node);
     figures->damages_beyond_healing = healing_count_beyond(node);
     figures->partitions_with_losses =
-        replica_holes(node)->reported + map_doubt_needs_operator(node);
-    figures->partitions_with_holes = replica_holes(node)->count;
+        replica_incomplete(node)->reported + map_doubt_needs_operator(node);
+    figures->partitions_with_holes = replica_incomplete(node)->count;
     figures->blocks_unreadable = store_unreadable_count(node->store);
     figures->blocks_bad = node->repair->losses.bad_blocks;
     figures->values_set_aside = replica_set_aside(node)->next - replica_set_aside(node)->first;

@@ -81,9 +81,9 @@ void copies_deinit(struct copies *copies) {
     memory_release(copies->lacks);
     memory_release(copies->keeps_hints);
     memory_release(copies->moves);
-    for (uint32_t i = 0; i < copies->holes.count; i++)
-        memory_release(copies->holes.items[i].lacks);
-    LIST_DEINIT(&copies->holes);
+    for (uint32_t i = 0; i < copies->incomplete.count; i++)
+        memory_release(copies->incomplete.items[i].lacks);
+    LIST_DEINIT(&copies->incomplete);
     *copies = (struct copies){0};
 }
 
@@ -144,37 +144,37 @@ bool copies_init_as_node(struct copies *copies, const struct node *node) {
 
 /* --- what copies lack ------------------------------------------------------------------------- */
 
-uint8_t *copies_holes_of(const struct copies *copies, struct key_scope keyspace) {
-    for (uint32_t i = 0; i < copies->holes.count; i++) {
-        if (key_scope_compare(copies->holes.items[i].scope, keyspace) == 0)
-            return copies->holes.items[i].lacks;
+uint8_t *copies_incomplete_of(const struct copies *copies, struct key_scope keyspace) {
+    for (uint32_t i = 0; i < copies->incomplete.count; i++) {
+        if (key_scope_compare(copies->incomplete.items[i].scope, keyspace) == 0)
+            return copies->incomplete.items[i].lacks;
     }
     return NULL;
 }
 
-void copies_add_hole(struct copies *copies, struct key_scope keyspace, uint32_t partition,
-                     uint32_t member, struct keyspace_losses found, uint32_t index) {
+void copies_add_incomplete(struct copies *copies, struct key_scope keyspace, uint32_t partition,
+                           uint32_t member, struct keyspace_losses found, uint32_t index) {
     CHECK(partition < copies->ring.partition_count && member < copies->member_count);
-    uint32_t flags = (found.holes >> index & 1) * COPY_HAS_HOLE |
+    uint32_t flags = (found.incomplete >> index & 1) * COPY_IS_INCOMPLETE |
                      (found.hopeless >> index & 1) * COPY_IS_HOPELESS |
                      (found.lost >> index & 1) * COPY_IS_LOST;
     if (flags == 0)
         return;
-    uint8_t *lacks = copies_holes_of(copies, keyspace);
+    uint8_t *lacks = copies_incomplete_of(copies, keyspace);
     if (lacks == NULL) {
         lacks = memory_allocate_zeroed(copies->ring.partition_count, copies->member_count);
-        *LIST_ADD(&copies->holes) = (struct keyspace_holes){keyspace, lacks};
+        *LIST_ADD(&copies->incomplete) = (struct keyspace_incomplete){keyspace, lacks};
     }
     lacks[(size_t)partition * copies->member_count + member] = (uint8_t)flags;
 }
 
-void copies_describe_holes(struct copies *copies, uint32_t place, const struct node *node,
-                           uint32_t member) {
+void copies_describe_incomplete(struct copies *copies, uint32_t place, const struct node *node,
+                                uint32_t member) {
     for (uint32_t partition = 0; partition < copies->ring.partition_count; partition++) {
         struct keyspace_losses found = loss_of_member(node, member, (uint16_t)partition);
-        for (uint32_t i = 0; (found.holes | found.lost) != 0 && i < node->keyspace_count; i++)
-            copies_add_hole(copies, keyspace_scope(&node->keyspaces[i].config), partition, place,
-                            found, i);
+        for (uint32_t i = 0; (found.incomplete | found.lost) != 0 && i < node->keyspace_count; i++)
+            copies_add_incomplete(copies, keyspace_scope(&node->keyspaces[i].config), partition,
+                                  place, found, i);
     }
 }
 
@@ -184,5 +184,5 @@ void copies_describe_node(struct copies *copies, uint32_t place, const struct no
     for (uint32_t i = 0; i < copies->ring.partition_count; i++)
         *copies_lack(copies, i, place) =
             replica_copy_is_ready(node, (uint16_t)i) ? 0 : COPY_NOT_HELD;
-    copies_describe_holes(copies, place, node, node->self);
+    copies_describe_incomplete(copies, place, node, node->self);
 }

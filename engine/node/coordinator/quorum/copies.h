@@ -38,9 +38,9 @@ enum {
 };
 
 /* What a member's copy lacks in one keyspace alone, as in struct keyspace_losses. */
-enum { COPY_HAS_HOLE = 1, COPY_IS_HOPELESS = 2, COPY_IS_LOST = 4 };
+enum { COPY_IS_INCOMPLETE = 1, COPY_IS_HOPELESS = 2, COPY_IS_LOST = 4 };
 
-struct keyspace_holes {
+struct keyspace_incomplete {
     struct key_scope scope; /* borrowed */
     uint8_t *lacks;         /* by partition and member */
 };
@@ -52,7 +52,7 @@ struct copies {
     struct ring ring;
     uint8_t *lacks;                       /* copies_lack() */
     bool *keeps_hints;                    /* by keeper and by the member that they are for */
-    LIST_OF(struct keyspace_holes) holes; /* only of the keyspaces that have some */
+    LIST_OF(struct keyspace_incomplete) incomplete; /* only of the keyspaces that have some */
     /* Borrowed; null while the nodes' settings decide. */
     const struct map_contents *map;
     enum moving_phase phase;
@@ -70,14 +70,14 @@ MUST_USE bool copies_follow_map(struct copies *copies, const struct map_contents
 MUST_USE bool copies_init_as_node(struct copies *copies, const struct node *node);
 /* Fills in what a node knows of its own copies. `place` is the node's place in `copies`. */
 void copies_describe_node(struct copies *copies, uint32_t place, const struct node *node);
-/* Fills in the holes that a member has told this node of. */
-void copies_describe_holes(struct copies *copies, uint32_t place, const struct node *node,
-                           uint32_t member);
+/* Fills in the incomplete ranges that a member has told this node of. */
+void copies_describe_incomplete(struct copies *copies, uint32_t place, const struct node *node,
+                                uint32_t member);
 /* `index` is that of the keyspace in `found`. */
-void copies_add_hole(struct copies *copies, struct key_scope keyspace, uint32_t partition,
-                     uint32_t member, struct keyspace_losses found, uint32_t index);
-/* The `lacks` of the keyspace. Null when no copy has a hole in it. */
-uint8_t *copies_holes_of(const struct copies *copies, struct key_scope keyspace);
+void copies_add_incomplete(struct copies *copies, struct key_scope keyspace, uint32_t partition,
+                           uint32_t member, struct keyspace_losses found, uint32_t index);
+/* The `lacks` of the keyspace. Null when no copy is incomplete in it. */
+uint8_t *copies_incomplete_of(const struct copies *copies, struct key_scope keyspace);
 
 static inline uint8_t *copies_lack(const struct copies *copies, uint32_t partition,
                                    uint32_t member) {

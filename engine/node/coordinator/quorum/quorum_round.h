@@ -10,7 +10,7 @@
  *     a query      r owners have told the key's greatest timestamp, or w
  *     a write      w have acknowledged, pw of them owners, and dw have it on disk
  *
- * A stand-in counts where its owner is: in that data centre, and on that side of a move. Nothing
+ * A fallback counts where its owner is: in that data centre, and on that side of a move. Nothing
  * is counted but the slots, so no answer counts twice. For a write, an owner and those that stand
  * in for it count once together.
  *
@@ -35,7 +35,7 @@ enum round_kind {
 };
 
 /* UNASKED: an owner that could be asked, and is spared. FAILED: nothing that counts has come or
- * will, as from a stand-in that keeps nothing. */
+ * will, as from a fallback that keeps nothing. */
 enum slot_state { SLOT_UNASKED, SLOT_ASKED, SLOT_ANSWERED, SLOT_FAILED };
 enum { SLOT_STATES = SLOT_FAILED + 1 };
 
@@ -109,13 +109,13 @@ struct round_slot *quorum_round_add_owner(struct quorum_round *round, uint32_t p
 /* A slot for the next of the `usable` fallbacks that may stand in for the owner; else null. */
 struct round_slot *quorum_round_add_stand_in(struct quorum_round *round, uint8_t owner,
                                              uint32_t usable);
-/* A stand-in that has answered a write may count for nothing, because its owner has the write too.
+/* A fallback that has answered a write may count for nothing, because its owner has the write too.
  * Gives such a slot, if its fallback is `usable`, to one of the `owners` for which nobody has
  * answered. The caller must ask it again. Null when there is none. */
 struct round_slot *quorum_round_reassign_stand_in(struct quorum_round *round, uint32_t owners,
                                                   uint32_t usable);
-/* The owners that a further fallback could answer for: they have failed and have no stand-in, or,
- * `with_silent`, they or their stand-ins still owe the answer. */
+/* The owners that a further fallback could answer for: they have failed and have no fallback, or,
+ * `with_silent`, they or their fallbacks still owe the answer. */
 uint32_t quorum_round_helpless(const struct quorum_round *round, bool with_silent);
 /* Whether the owner's data centre has yet to be asked for as many answers as a read wants there. */
 bool quorum_round_wants_more(const struct quorum_round *round, uint32_t owner);
@@ -149,7 +149,7 @@ static inline bool quorum_round_is_owner(const struct quorum_round *round,
                                          const struct round_slot *slot) {
     return slot < round->slots + round->quorum.n;
 }
-/* Whether the owner or a stand-in for it has answered. */
+/* Whether the owner or a fallback for it has answered. */
 bool quorum_round_covers(const struct quorum_round *round, uint32_t owner);
 bool quorum_round_rests_on_stand_in(const struct quorum_round *round);
 /* Whether an owner has answered a read with less than the merged object, and was not sent that. */
@@ -157,7 +157,7 @@ bool quorum_round_is_stale(const struct quorum_round *round, const struct round_
 
 /* --- whether they are enough */
 
-/* Only an owner can say that a key is not there. A stand-in counts for a value that it keeps, where
+/* Only an owner can say that a key is not there. A fallback counts for a value that it keeps, where
  * `stand_ins_count`. */
 bool quorum_round_read_is_met(const struct quorum_round *round, bool stand_ins_count);
 bool quorum_round_repair_is_met(const struct quorum_round *round);

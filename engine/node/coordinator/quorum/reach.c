@@ -166,18 +166,18 @@ bool node_is_ready(struct node *node, struct buffer *why_not) {
     return false;
 }
 
-/* A replica does not vote in a hole, which closes some syncs after the last key has arrived. A
- * reported hole is left out, because waiting does not close it. */
-static bool awaits_closing_of_hole(const struct node *node, uint16_t partition) {
-    const struct holes *holes = replica_holes(node);
-    return (holes_in(holes, partition) & ~holes->of[partition].reported) != 0;
+/* A replica does not vote in an incomplete range, which closes some syncs after the last key has
+ * arrived. A reported one is left out, because waiting does not close it. */
+static bool awaits_closing_of_range(const struct node *node, uint16_t partition) {
+    const struct incomplete_ranges *incomplete = replica_incomplete(node);
+    return (incomplete_in(incomplete, partition) & ~incomplete->of[partition].reported) != 0;
 }
 
 /* A next replica that is being filled counts for no read yet, so nobody would miss it. */
 static bool is_missed(const struct node *node, uint16_t partition) {
     const struct trust *trust = replica_trust(node);
     const struct replica_set *replicas = trust_replicas(trust, partition);
-    return (trust_is_out_of_sync(trust, partition) || awaits_closing_of_hole(node, partition)) &&
+    return (trust_is_out_of_sync(trust, partition) || awaits_closing_of_range(node, partition)) &&
            ((replicas->self & replicas->current) != 0 || node->moving.phase == MOVING_JOINT);
 }
 

@@ -21,7 +21,7 @@ struct question {
     struct moving moving;
     struct site *sites;
     uint32_t site_count;
-    const uint8_t *holes; /* copies_holes_of() */
+    const uint8_t *incomplete; /* copies_incomplete_of() */
 };
 
 static uint8_t least(uint32_t left, uint32_t right) {
@@ -32,9 +32,9 @@ static uint32_t unit_of(const struct question *question, uint32_t member) {
     return question->copies->members[member].units[question->unit];
 }
 
-static uint8_t hole_of(const struct question *question, uint32_t partition, uint32_t member) {
+static uint8_t range_of(const struct question *question, uint32_t partition, uint32_t member) {
     size_t at = (size_t)partition * question->copies->member_count + member;
-    return question->holes == NULL ? 0 : question->holes[at];
+    return question->incomplete == NULL ? 0 : question->incomplete[at];
 }
 
 /* --- reads and writes: too few are left ------------------------------------------------------- */
@@ -61,8 +61,9 @@ static struct list_states states_of(const struct question *question, const struc
         bool takes_writes = state->takes_writes;
         if (question->keyspace.config.linearizable) {
             /* A next replica votes before it is filled. */
-            bool votes = (hole_of(question, quorum->partition, member) & COPY_HAS_HOLE) == 0 &&
-                         (is_held || (was & place) == 0);
+            bool votes =
+                (range_of(question, quorum->partition, member) & COPY_IS_INCOMPLETE) == 0 &&
+                (is_held || (was & place) == 0);
             is_held &= votes;
             takes_writes &= votes;
         }
@@ -261,7 +262,7 @@ static struct tolerance of_data(const struct question *question, const struct pl
         /* Once its loss is reported, a copy has all that is left. */
         if (!copies->members[owner].has_disk ||
             *copies_lack(copies, place->partition, owner) != 0 ||
-            (hole_of(question, place->partition, owner) & ~COPY_IS_HOPELESS) == COPY_HAS_HOLE)
+            (range_of(question, place->partition, owner) & ~COPY_IS_HOPELESS) == COPY_IS_INCOMPLETE)
             continue;
         uint32_t bit = all + 1; /* the next free one */
         all |= bit;
@@ -336,7 +337,7 @@ static void question_init(struct question *question, const struct copies *copies
                           const struct keyspace_config *keyspace, enum failure_unit unit) {
     *question = (struct question){
         .copies = copies, .unit = unit, .keyspace = keyspace_in(copies, keyspace)};
-    question->holes = copies_holes_of(copies, keyspace_scope(keyspace));
+    question->incomplete = copies_incomplete_of(copies, keyspace_scope(keyspace));
     question->n = least(question->keyspace.before.n, copies->ring.owners);
     struct key_class classes[KEY_CLASS_PLACES] = {
         {question->n, least(question->keyspace.after.n, copies->ring.list_size),

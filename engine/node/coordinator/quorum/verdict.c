@@ -1,10 +1,10 @@
 #include "engine/node/coordinator/quorum/verdict.h"
 
 bool verdict_is_lost(const struct copies *copies, struct key_scope keyspace, uint32_t partition) {
-    const uint8_t *holes = copies_holes_of(copies, keyspace);
+    const uint8_t *incomplete = copies_incomplete_of(copies, keyspace);
     CHECK(partition < copies->ring.partition_count);
-    for (uint32_t member = 0; holes != NULL && member < copies->member_count; member++) {
-        if ((holes[(size_t)partition * copies->member_count + member] &
+    for (uint32_t member = 0; incomplete != NULL && member < copies->member_count; member++) {
+        if ((incomplete[(size_t)partition * copies->member_count + member] &
              (COPY_IS_HOPELESS | COPY_IS_LOST)) != 0)
             return true;
     }

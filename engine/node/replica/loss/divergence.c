@@ -33,8 +33,8 @@ static bool has_missed_streaming(const struct node *node, const struct map_conte
 
 /* The other half of the news may come after a restart. */
 static void save_half(struct node *node) {
-    struct holes *holes = &node->replica->loss.holes;
-    holes->may_diverge = holes->is_unsaved = true;
+    struct incomplete_ranges *incomplete = &node->replica->loss.incomplete;
+    incomplete->may_diverge = incomplete->is_unsaved = true;
     loss_note_news(node);
 }
 
@@ -42,7 +42,7 @@ static void save_half(struct node *node) {
 static void note_astray(struct node *node, uint32_t keyspace, uint16_t partition) {
     struct placement place = placement_in(node, &node->keyspaces[keyspace], partition);
     const struct keyspace_config *config = &node->keyspaces[keyspace].before;
-    uint32_t *astray = node->replica->loss.holes.of[partition].astray;
+    uint32_t *astray = node->replica->loss.incomplete.of[partition].astray;
     uint32_t heard = 0, takers = config->sloppy ? place.list_size : place.n;
     uint32_t needed = min_u32(config->w, most_of(place.before));
     if (!place.self_is_owner)
@@ -61,7 +61,7 @@ static void report(struct node *node) {
     enum service earlier = rollback->last_lost == 0
                                ? SERVED_NOT
                                : own_lives_service_after(&rollback->lives, rollback->last_lost);
-    if (!loss->has_old_disk || !holes_diverge(&loss->holes, earlier))
+    if (!loss->has_old_disk || !incomplete_diverge(&loss->incomplete, earlier))
         return;
     MARK(node, DIVERGENCE_REPORTED);
     narrate(
@@ -87,18 +87,18 @@ void divergence_note_map(struct node *node, const struct map_contents *next) {
 /* Unless the node knows which lives it lacks, only the present one counts. */
 static void save_old_disk(struct node *node) {
     const struct rollback *rollback = &node->replica->rollback;
-    struct holes *holes = &node->replica->loss.holes;
+    struct incomplete_ranges *incomplete = &node->replica->loss.incomplete;
     uint64_t present = rollback->lives.of[rollback->lives.count - 1].incarnation;
     uint64_t old_after = rollback->last_lost != 0 ? rollback->last_lost : present - 1;
-    if (!rollback->is_possible || holes->old_after == old_after)
+    if (!rollback->is_possible || incomplete->old_after == old_after)
         return;
-    holes->old_after = old_after;
+    incomplete->old_after = old_after;
     save_half(node);
 }
 
 void divergence_resume(struct node *node) {
-    node->replica->rollback.last_lost = node->replica->loss.holes.old_after;
-    node->replica->loss.has_old_disk = node->replica->loss.holes.old_after != 0;
+    node->replica->rollback.last_lost = node->replica->loss.incomplete.old_after;
+    node->replica->loss.has_old_disk = node->replica->loss.incomplete.old_after != 0;
 }
 
 void divergence_note_old_disk(struct node *node) {
@@ -109,14 +109,14 @@ void divergence_note_old_disk(struct node *node) {
 
 /* A node that has heard all members has their newest map, and all that they know of its disk. */
 void divergence_look(struct node *node) {
-    struct holes *holes = &node->replica->loss.holes;
+    struct incomplete_ranges *incomplete = &node->replica->loss.incomplete;
     report(node);
-    if (holes->may_diverge && write_floor_has_heard_all(node)) {
-        holes->may_diverge = false;
-        holes->old_after = 0;
-        holes->is_unsaved = true;
+    if (incomplete->may_diverge && write_floor_has_heard_all(node)) {
+        incomplete->may_diverge = false;
+        incomplete->old_after = 0;
+        incomplete->is_unsaved = true;
         loss_note_news(node);
-    } else if (holes->old_after != 0) {
+    } else if (incomplete->old_after != 0) {
         save_old_disk(node);
     }
     if (!node->takes_clients || !node->replica->rollback.is_possible)

@@ -5,8 +5,8 @@
  * of one side replaces that of the other, and no repair can tell which was acknowledged first.
  *
  *     the node has missed a move             it notes where it can have been part of a write quorum
- *     it hears that its disk has gone back   each such place becomes a hole that only the operator
- *                                            closes (holes.h), even if the node is no replica now
+ *     it hears that its disk has gone back   each such place is incomplete until the operator
+ *                                            accepts that, even if the node is no replica now
  *
  * The two may come in either order, and the first stays on the disk until all members are heard. A
  * node that has merely skipped a map reports nothing.
@@ -21,7 +21,7 @@
 struct map_contents;
 struct node;
 
-/* At the start, once the holes are loaded. */
+/* At the start, once the incomplete ranges are loaded. */
 void divergence_resume(struct node *node);
 /* Before the node goes by this map. */
 void divergence_note_map(struct node *node, const struct map_contents *next);

@@ -6,7 +6,7 @@
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica_state.h"
 
-static_assert((int)NODE_KEYSPACES_MAX <= (int)HOLES_KEYSPACES_MAX, "a bit for each keyspace");
+static_assert((int)NODE_KEYSPACES_MAX <= (int)INCOMPLETE_KEYSPACES_MAX, "a bit for each keyspace");
 
 void loss_add_member(struct node *node, uint32_t member) {
     CHECK(member == node->replica->loss.peers.count);
@@ -14,7 +14,7 @@ void loss_add_member(struct node *node, uint32_t member) {
 }
 
 void loss_init(struct node *node) {
-    holes_init(&node->replica->loss.holes, node->config.partition_count);
+    incomplete_init(&node->replica->loss.incomplete, node->config.partition_count);
     for (uint32_t member = 0; member < node->member_places; member++)
         loss_add_member(node, member);
 }
@@ -29,7 +29,7 @@ void loss_deinit(struct loss_state *loss) {
     for (uint32_t member = 0; member < loss->peers.count; member++)
         kept_statement_deinit(&loss->peers.items[member].latest);
     LIST_DEINIT(&loss->peers);
-    holes_deinit(&loss->holes);
+    incomplete_deinit(&loss->incomplete);
 }
 
 void loss_note_news(struct node *node) {
@@ -91,7 +91,7 @@ static struct keyspace_replicas view_keyspace(const struct node *node,
         view.sides[side].w = config->linearizable || is_fewer ? most : config->w;
         view.sides[side].is_local = has_local_quorums(node, config, &place, places);
     }
-    /* An unconfirmed directory may go by an old map. It casts no such vote, and claims nothing. */
+    /* An unconfirmed directory may go by an old map. It casts no such vote, and lists nothing. */
     view.is_next =
         view.is_replica && (view.sides[0].replicas & set->self) == 0 && node->identity.is_valid;
     return view;
@@ -118,35 +118,35 @@ static void follow_keyspaces(struct node *node) {
     struct key_scope scopes[NODE_KEYSPACES_MAX];
     for (uint32_t i = 0; i < node->keyspace_count; i++)
         scopes[i] = keyspace_scope(&node->keyspaces[i].config);
-    holes_take_keyspaces(&node->replica->loss.holes, scopes, node->keyspace_count);
+    incomplete_take_keyspaces(&node->replica->loss.incomplete, scopes, node->keyspace_count);
 }
 
 /* --- closing ---------------------------------------------------------------------------------- */
 
-bool loss_can_close_holes(const struct node *node) {
+bool loss_can_close_ranges(const struct node *node) {
     return node_cluster_version(node) != 0;
 }
 
 static void accept_in(struct node *node, uint16_t partition, uint32_t keyspaces) {
-    struct holes *holes = &node->replica->loss.holes;
-    uint32_t before = holes->of[partition].reported;
-    holes_accept(holes, partition, keyspaces);
-    uint32_t closed = before & ~holes->of[partition].reported;
+    struct incomplete_ranges *incomplete = &node->replica->loss.incomplete;
+    uint32_t before = incomplete->of[partition].reported;
+    incomplete_accept(incomplete, partition, keyspaces);
+    uint32_t closed = before & ~incomplete->of[partition].reported;
     MARK_IF(node, closed != 0, HOLE_ACCEPTED, .partition = partition, .number = closed);
 }
 
 /* A replica may have refilled just before another lost its disk, and its statement may still be
- * under way. So a hole must stay hopeless for a moment before it is reported. */
+ * under way. So an incomplete range must stay hopeless for a moment before it is reported. */
 static bool review_partition(struct node *node, struct partition_view *view) {
     struct loss_state *loss = &node->replica->loss;
-    const struct hole *hole = &loss->holes.of[view->partition];
-    uint32_t was_hopeless = hole->hopeless;
+    const struct incomplete_range *range = &loss->incomplete.of[view->partition];
+    uint32_t was_hopeless = range->hopeless;
     view->withheld = instant_before(node->now, loss->reports_from) ? ~0U : ~was_hopeless;
-    bool wants_sessions = holes_review(&loss->holes, view);
-    if ((hole->hopeless & ~was_hopeless) != 0)
+    bool wants_sessions = incomplete_review(&loss->incomplete, view);
+    if ((range->hopeless & ~was_hopeless) != 0)
         loss->reports_from = instant_after(
             node->now, (struct duration){node->config.request_timeout.nanoseconds / 8});
-    loss->withholds_report |= view->is_compared && hole->hopeless != hole->reported;
+    loss->withholds_report |= view->is_compared && range->hopeless != range->reported;
     return wants_sessions;
 }
 
@@ -162,11 +162,11 @@ static void review_partitions(struct node *node, const uint32_t *accepted) {
     for (uint32_t member = 0; members_next(node, &member); member++) {
         heard += !is_self(node, member) && write_floor_is_heard(node, member);
         if (trust->peers[member].shares)
-            statement_weigh(&loss->peers.items[member].latest.told, &loss->holes.directories);
+            statement_weigh(&loss->peers.items[member].latest.told, &loss->incomplete.directories);
     }
     for (uint32_t i = 0; i < node->config.partition_count; i++) {
         struct partition_view view;
-        if (hole_keyspaces(&loss->holes.of[i]) == 0)
+        if (incomplete_keyspaces(&loss->incomplete.of[i]) == 0)
             continue;
         view_partition(node, (uint16_t)i, buffer_bytes(&quarantined), &view);
         view.is_compared = has_map && !trust_must_sync(trust, view.partition);
@@ -174,14 +174,14 @@ static void review_partitions(struct node *node, const uint32_t *accepted) {
         view.has_second_opinion = heard >= 2 || has_newest_map;
         if (accepted != NULL && view.is_compared)
             accept_in(node, view.partition, accepted[i]);
-        if (review_partition(node, &view) && loss_can_close_holes(node))
+        if (review_partition(node, &view) && loss_can_close_ranges(node))
             trust_require_sync(trust, view.partition, TRUST_DATA_RETURNS);
     }
     buffer_deinit(&quarantined);
 }
 
-/* A floor that only announces a confirmation has no notes, and no gaps. */
-static bool has_heard_notes(const struct node *node) {
+/* A floor that only announces a confirmation has no records, and no gaps. */
+static bool has_heard_records(const struct node *node) {
     for (uint32_t member = 0; members_next(node, &member); member++) {
         if (!is_self(node, member) && node->peers->members[member]->floor_gaps.size > 0)
             return true;
@@ -193,31 +193,31 @@ void loss_review(struct node *node) {
     struct loss_state *loss = &node->replica->loss;
     follow_keyspaces(node);
     loss->withholds_report = false;
-    if (loss->holes.open > 0)
+    if (loss->incomplete.open > 0)
         review_partitions(node, NULL);
     map_doubt_review(node);
     loss->has_news = loss->awaits_disk = false;
     loss->has_heard_all =
         loss->has_heard_all || (node->identity.is_marked && write_floor_has_heard_all(node));
-    if (!loss->holes.was_confirmed)
-        loss->holes.was_confirmed = node->identity.is_valid && has_heard_notes(node);
-    if (loss->holes.is_restored && node->identity.is_valid && loss->has_heard_all &&
+    if (!loss->incomplete.was_confirmed)
+        loss->incomplete.was_confirmed = node->identity.is_valid && has_heard_records(node);
+    if (loss->incomplete.is_restored && node->identity.is_valid && loss->has_heard_all &&
         node->replica->trust.out_of_sync == 0) {
-        loss->holes.is_restored = false;
-        loss->holes.is_unsaved = true;
+        loss->incomplete.is_restored = false;
+        loss->incomplete.is_unsaved = true;
     }
 }
 
-void loss_open_hole(struct node *node, uint16_t partition, uint32_t keyspaces) {
-    holes_open(&node->replica->loss.holes, partition, HOLE_WHOLE, keyspaces);
+void loss_open_range(struct node *node, uint16_t partition, uint32_t keyspaces) {
+    incomplete_open(&node->replica->loss.incomplete, partition, INCOMPLETE_ANY_KEY, keyspaces);
 }
 
 bool loss_accept(struct node *node, const uint32_t *keyspaces) {
-    const struct holes *holes = &node->replica->loss.holes;
-    uint64_t before = holes->changes;
-    if (holes->reported > 0)
+    const struct incomplete_ranges *incomplete = &node->replica->loss.incomplete;
+    uint64_t before = incomplete->changes;
+    if (incomplete->reported > 0)
         review_partitions(node, keyspaces);
-    return holes->changes != before;
+    return incomplete->changes != before;
 }
 
 void loss_note_map(struct node *node, bool has_forced) {
@@ -226,11 +226,11 @@ void loss_note_map(struct node *node, bool has_forced) {
     follow_keyspaces(node);
 }
 
-/* A dormant hole must wake before the node answers a session by the new map. */
+/* A dormant range must count again before the node answers a session by the new map. */
 void loss_placement_changed(struct node *node) {
     follow_keyspaces(node);
-    holes_replicas_changed(&node->replica->loss.holes);
-    if (node->replica->loss.holes.open == 0 && !node->replica->loss.holes.doubts_map)
+    incomplete_replicas_changed(&node->replica->loss.incomplete);
+    if (node->replica->loss.incomplete.open == 0 && !node->replica->loss.incomplete.doubts_map)
         return;
     review_partitions(node, NULL);
     loss_note_news(node);
@@ -238,11 +238,11 @@ void loss_placement_changed(struct node *node) {
 
 void loss_note_session(struct node *node, uint32_t member, struct statement *told,
                        const uint32_t *trees, uint32_t count) {
-    struct holes *holes = &node->replica->loss.holes;
+    struct incomplete_ranges *incomplete = &node->replica->loss.incomplete;
     struct buffer quarantined = {0};
-    if (holes->count == 0 || told->directory == 0)
+    if (incomplete->count == 0 || told->directory == 0)
         return;
-    statement_weigh(told, &holes->directories);
+    statement_weigh(told, &incomplete->directories);
     loss_list_quarantine(node, &quarantined);
     for (uint32_t i = 0; i < count; i++) {
         struct partition_view view;
@@ -250,18 +250,18 @@ void loss_note_session(struct node *node, uint32_t member, struct statement *tol
         uint32_t bit =
             replica_set_place_bit(trust_replicas(&node->replica->trust, view.partition), member);
         if (bit != 0)
-            holes_note_session(holes, &view, bits_count(bit - 1), told);
+            incomplete_note_session(incomplete, &view, bits_count(bit - 1), told);
     }
     buffer_deinit(&quarantined);
     loss_note_news(node);
 }
 
-/* --- what waits for holes --------------------------------------------------------------------- */
+/* --- what waits for incomplete ranges --------------------------------------------------------- */
 
 bool loss_may_need_member(const struct node *node, uint32_t member) {
     const struct trust *trust = &node->replica->trust;
     for (uint32_t i = 0; i < trust->own.count; i++) {
-        if (holes_in(&node->replica->loss.holes, trust->own.items[i]) != 0 &&
+        if (incomplete_in(&node->replica->loss.incomplete, trust->own.items[i]) != 0 &&
             replica_set_place_bit(trust_replicas(trust, trust->own.items[i]), member) != 0)
             return true;
     }
@@ -282,7 +282,7 @@ bool loss_could_be_filled(struct node *node, struct leaf_range range) {
             if (!peer_is_usable(node, set->members[place]))
                 view.peers[place] = NULL;
         }
-        could = holes_could_be_filled(&node->replica->loss.holes, &view);
+        could = incomplete_could_be_filled(&node->replica->loss.incomplete, &view);
     }
     buffer_deinit(&leaves);
     return could;

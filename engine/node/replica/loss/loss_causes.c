@@ -4,14 +4,15 @@
 #include "engine/node/replica/replica_state.h"
 
 enum { VOTES = 1, PROMISES = 2, WATERMARK = 4 };
-/* The notes about a directory say which keyspaces it concerns, so their reader opens the holes. */
-enum { NO_HOLE = HOLE_KINDS, HOLES_BY_NOTES = HOLE_KINDS };
+/* The records about a directory say which keyspaces it concerns, so their reader opens the
+ * incomplete ranges. */
+enum { COMPLETE = INCOMPLETE_KINDS, INCOMPLETE_BY_RECORDS = INCOMPLETE_KINDS };
 
 static const struct consequences {
     enum trust_reason reason;
-    uint8_t hole, voids;
+    uint8_t range, voids;
 } CONSEQUENCES[] = {
-#define AS_ROW(name, reason, hole, voids) {TRUST_##reason, hole, voids},
+#define AS_ROW(name, reason, range, voids) {TRUST_##reason, range, voids},
     LOSS_CAUSES(AS_ROW)
 #undef AS_ROW
 };
@@ -49,9 +50,9 @@ void replica_note_loss(struct node *node, enum replica_loss cause, int32_t parti
         lose_each_partition(node, row->reason);
     else
         trust_data_lost(&node->replica->trust, partition, row->reason);
-    if (row->hole != NO_HOLE) {
+    if (row->range != COMPLETE) {
         node->replica->loss.is_forced = false; /* The operator has not seen this damage. */
-        holes_open(&node->replica->loss.holes, (uint16_t)partition, row->hole, ~0U);
+        incomplete_open(&node->replica->loss.incomplete, (uint16_t)partition, row->range, ~0U);
         loss_note_news(node);
     }
     if (row->voids != 0)

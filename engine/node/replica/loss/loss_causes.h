@@ -11,26 +11,27 @@
 
 struct node;
 
-/* The cause, the reason for repair (trust.h), the hole (holes.h), and what is void:
+/* The cause, the reason for repair (trust.h), the incomplete range (incomplete.h), and what is
+ * void:
  *
  *     VOTES      Stored values no longer count as votes, and hints are in doubt.
  *     PROMISES   The acceptor must hear the other replicas' ceilings again.
  *     WATERMARK  Absence no longer shows that a key was deleted. The watermark of an old copy is
  *                still true of that copy, and keeps out the deleted values of older ones. */
 #define LOSS_CAUSES(X)                                                                             \
-    X(BAD_RANGE, DAMAGED, HOLE_IN_QUARANTINE, VOTES | WATERMARK)                                   \
-    X(WRONG_TREE, DAMAGED, HOLE_WHOLE, VOTES | WATERMARK)                                          \
-    X(OTHER_DIRECTORY, DAMAGED, HOLES_BY_NOTES, VOTES | PROMISES | WATERMARK)                      \
-    X(ROLLED_BACK, OLD_COPY, HOLES_BY_NOTES, VOTES | PROMISES | WATERMARK)                         \
-    X(DAMAGED_TREES, DAMAGED, NO_HOLE, VOTES | WATERMARK)                                          \
-    X(DAMAGED_HINTS, HINTS_LOST, NO_HOLE, VOTES)                                                   \
-    X(DAMAGED_FLOOR, DAMAGED, NO_HOLE, 0)                                                          \
-    X(REPAIRED_STORE, DAMAGED, NO_HOLE, VOTES | PROMISES | WATERMARK)                              \
-    X(OLD_COPY, OLD_COPY, NO_HOLE, VOTES | PROMISES)                                               \
-    X(MISSED_MOVE, MISSED_MOVE, NO_HOLE, VOTES | WATERMARK)                                        \
-    X(WRONG_PLACEMENT, INCOMPLETE, NO_HOLE, VOTES | PROMISES)
+    X(BAD_RANGE, DAMAGED, INCOMPLETE_IN_QUARANTINE, VOTES | WATERMARK)                             \
+    X(WRONG_TREE, DAMAGED, INCOMPLETE_ANY_KEY, VOTES | WATERMARK)                                  \
+    X(OTHER_DIRECTORY, DAMAGED, INCOMPLETE_BY_RECORDS, VOTES | PROMISES | WATERMARK)               \
+    X(ROLLED_BACK, OLD_COPY, INCOMPLETE_BY_RECORDS, VOTES | PROMISES | WATERMARK)                  \
+    X(DAMAGED_TREES, DAMAGED, COMPLETE, VOTES | WATERMARK)                                         \
+    X(DAMAGED_HINTS, HINTS_LOST, COMPLETE, VOTES)                                                  \
+    X(DAMAGED_FLOOR, DAMAGED, COMPLETE, 0)                                                         \
+    X(REPAIRED_STORE, DAMAGED, COMPLETE, VOTES | PROMISES | WATERMARK)                             \
+    X(OLD_COPY, OLD_COPY, COMPLETE, VOTES | PROMISES)                                              \
+    X(MISSED_MOVE, MISSED_MOVE, COMPLETE, VOTES | WATERMARK)                                       \
+    X(WRONG_PLACEMENT, INCOMPLETE, COMPLETE, VOTES | PROMISES)
 
-#define AS_CAUSE(name, reason, hole, voids) LOSS_##name,
+#define AS_CAUSE(name, reason, range, voids) LOSS_##name,
 enum replica_loss { LOSS_CAUSES(AS_CAUSE) };
 #undef AS_CAUSE
 

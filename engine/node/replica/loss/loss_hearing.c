@@ -1,4 +1,4 @@
-/* What the node learns from the statements (holes.h) of its peers. */
+/* What the node learns from the statements (incomplete.h) of its peers. */
 #include "engine/base/mark.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
@@ -23,9 +23,9 @@ static uint32_t keyspaces_by_consensus(const struct node *node) {
 
 bool loss_hear(struct node *node, uint32_t member, const struct peer_message *message,
                struct kept_statement *kept) {
-    struct holes *holes = &node->replica->loss.holes;
+    struct incomplete_ranges *incomplete = &node->replica->loss.incomplete;
     kept_statement_deinit(kept);
-    buffer_append(&kept->leaves, message->holes);
+    buffer_append(&kept->leaves, message->incomplete);
     if (node->identity.is_marked)
         buffer_append(&kept->bytes, message->statement);
     kept->told.member = node->member_ids[member];
@@ -36,9 +36,9 @@ bool loss_hear(struct node *node, uint32_t member, const struct peer_message *me
         kept_statement_deinit(kept);
         return false;
     }
-    if (holes_hear(holes, &kept->told, keyspaces_by_consensus(node)))
+    if (incomplete_hear(incomplete, &kept->told, keyspaces_by_consensus(node)))
         miss_other_directory(node);
-    statement_weigh(&kept->told, &holes->directories);
+    statement_weigh(&kept->told, &incomplete->directories);
     if (kept->told.keyspaces.size > 0)
         refills_note(node, member);
     loss_peer_of(&node->replica->loss, member)->is_due |=
@@ -49,12 +49,12 @@ bool loss_hear(struct node *node, uint32_t member, const struct peer_message *me
 
 /* Release 0.9 sends no statement before it knows the cluster's version. */
 static void note_first_directory(struct node *node, uint32_t member) {
-    struct holes *holes = &node->replica->loss.holes;
-    struct directory_note note = {.member = node->member_ids[member],
-                                  .id = node->peers->members[member]->directory};
+    struct incomplete_ranges *incomplete = &node->replica->loss.incomplete;
+    struct directory_record record = {.member = node->member_ids[member],
+                                      .id = node->peers->members[member]->directory};
     uint32_t count;
-    if (note.id != 0 && directories_of(&holes->directories, note.member, &count) == NULL)
-        holes->is_unsaved |= directories_merge(&holes->directories, &note);
+    if (record.id != 0 && directories_of(&incomplete->directories, record.member, &count) == NULL)
+        incomplete->is_unsaved |= directories_merge(&incomplete->directories, &record);
 }
 
 /* The floor that only announces a confirmation (gate.h) leaves the last statement in force. */
@@ -68,6 +68,6 @@ bool loss_hear_floor(struct node *node, uint32_t member, const struct peer_messa
         note_first_directory(node, member);
     if (peer->latest.told.directory != 0)
         rollback_note_directory(node, member, peer->latest.told.directory);
-    statement_weigh(&peer->latest.told, &node->replica->loss.holes.directories);
+    statement_weigh(&peer->latest.told, &node->replica->loss.incomplete.directories);
     return true;
 }

@@ -12,21 +12,21 @@ void loss_load(struct node *node, struct bytes directories) {
     uint64_t self = node->member_ids[node->self];
     loss->doubts_log = reader_u8(&reader) != 0;
     if (reader.failed)
-        directories_take_own(&loss->holes.directories, self, node->seals.own.words[0]);
+        directories_take_own(&loss->incomplete.directories, self, node->seals.own.words[0]);
     else
-        holes_decode(&loss->holes, self, &reader);
+        incomplete_decode(&loss->incomplete, self, &reader);
 }
 
 uint64_t loss_draw_directory(const struct node *node) {
     uint64_t of_life = hash_mix(node->entropy, node->identity.incarnation);
-    return hash_mix(of_life, node->replica->loss.holes.directories.own) | 1;
+    return hash_mix(of_life, node->replica->loss.incomplete.directories.own) | 1;
 }
 
 void loss_begin(struct node *node) {
     struct loss_state *loss = &node->replica->loss;
-    loss->holes.was_confirmed |= node->identity.is_valid;
+    loss->incomplete.was_confirmed |= node->identity.is_valid;
     if (loss->starts_restored)
-        holes_begin_restored(&loss->holes, loss_draw_directory(node));
+        incomplete_begin_restored(&loss->incomplete, loss_draw_directory(node));
     divergence_resume(node);
     if (loss->doubts_log || store_log_end_is_in_doubt(node->store))
         loss_doubt_log(node, "its log ends in a broken record: it votes once it has compared with "
@@ -35,36 +35,36 @@ void loss_begin(struct node *node) {
 }
 
 void loss_rename_directory(struct node *node) {
-    struct holes *holes = &node->replica->loss.holes;
-    holes->is_unsaved = true;
+    struct incomplete_ranges *incomplete = &node->replica->loss.incomplete;
+    incomplete->is_unsaved = true;
     if (!node->identity.is_valid || node->replica->loss.starts_restored)
         return;
-    struct directories *known = &holes->directories;
-    struct buffer unclaimed = {0};
-    buffer_append(&unclaimed, buffer_bytes(&directories_own(known)->unclaimed));
+    struct directories *known = &incomplete->directories;
+    struct buffer unlisted = {0};
+    buffer_append(&unlisted, buffer_bytes(&directories_own(known)->unlisted));
     directories_take_own(known, known->self, loss_draw_directory(node));
-    directories_own(known)->unclaimed = unclaimed;
+    directories_own(known)->unlisted = unlisted;
     directories_renew(known);
-    holes->changes++;
+    incomplete->changes++;
 }
 
 /* --- saving ----------------------------------------------------------------------------------- */
 
 bool loss_is_unsaved(const struct node *node) {
-    return node->replica->loss.holes.is_unsaved;
+    return node->replica->loss.incomplete.is_unsaved;
 }
 
 bool loss_is_durable(const struct node *node) {
-    return !node->replica->loss.holes.is_unsaved &&
+    return !node->replica->loss.incomplete.is_unsaved &&
            records_is_durable(&node->replica->records, NODE_RECORD_DIRECTORIES,
                               store_durable(node->store));
 }
 
-/* Until the node has heard all, a note may be of a member that only a newer map has. */
+/* Until the node has heard all, a record may be of a member that only a newer map has. */
 static void forget_former_members(struct node *node) {
-    struct directories *known = &node->replica->loss.holes.directories;
-    for (uint32_t i = write_floor_has_heard_all(node) ? known->notes.count : 0; i-- > 0;) {
-        uint64_t id = known->notes.items[i].member;
+    struct directories *known = &node->replica->loss.incomplete.directories;
+    for (uint32_t i = write_floor_has_heard_all(node) ? known->records.count : 0; i-- > 0;) {
+        uint64_t id = known->records.items[i].member;
         if (id != known->self && member_of_id(node, id) == MEMBER_NONE)
             directories_forget_at(known, i);
     }
@@ -78,12 +78,12 @@ void loss_stage(struct node *node) {
         return;
     forget_former_members(node);
     buffer_put_u8(&body, loss->doubts_log);
-    holes_encode(&loss->holes, &body);
+    incomplete_encode(&loss->incomplete, &body);
     records_stage(records, NODE_RECORD_DIRECTORIES, buffer_bytes(&body));
     if (loss->replaces_disks)
         records_stage_removal(records, NODE_RECORD_DISKS);
     loss->replaces_disks = false;
     records_want_sync(records);
-    loss->holes.is_unsaved = false;
+    loss->incomplete.is_unsaved = false;
     buffer_deinit(&body);
 }

@@ -1,5 +1,5 @@
-/* The node's statement (holes.h) travels with each write floor, and with the tree sums of a session
- * whose asker has holes. */
+/* The node's statement (incomplete.h) travels with each write floor, and with the tree sums of a
+ * session whose asker is incomplete. */
 #include "engine/base/hash.h"
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
@@ -19,7 +19,7 @@ static struct own_damage find_damage(const struct node *node, struct buffer room
 
 void loss_list_leaves(const struct node *node, struct buffer *leaves) {
     struct buffer room[2] = {{0}};
-    holes_list(&node->replica->loss.holes, ~0U, find_damage(node, room), leaves);
+    incomplete_list(&node->replica->loss.incomplete, ~0U, find_damage(node, room), leaves);
     buffer_deinit(&room[0]);
     buffer_deinit(&room[1]);
 }
@@ -27,8 +27,8 @@ void loss_list_leaves(const struct node *node, struct buffer *leaves) {
 static void put_statement(const struct node *node, uint64_t member_id, bool is_durable,
                           struct buffer *to) {
     struct buffer room[2] = {{0}};
-    statement_encode(&node->replica->loss.holes, find_damage(node, room), member_id, is_durable,
-                     to);
+    statement_encode(&node->replica->loss.incomplete, find_damage(node, room), member_id,
+                     is_durable, to);
     buffer_deinit(&room[0]);
     buffer_deinit(&room[1]);
 }
@@ -37,8 +37,8 @@ void loss_tell_session(const struct node *node, struct buffer *to) {
     put_statement(node, 0, false, to);
 }
 
-/* Only a member with holes can wait for its claims to be stored. */
-static bool has_holes(const struct loss_peer *peer) {
+/* Only an incomplete member can wait for its directory record to be stored. */
+static bool is_incomplete(const struct loss_peer *peer) {
     return peer->latest.told.keyspaces.size > 0;
 }
 
@@ -53,10 +53,10 @@ static uint64_t digest_for(const struct node *node, uint32_t member, bool is_dur
 
 void loss_tell(struct node *node, uint32_t member, bool is_new_link, struct buffer *to) {
     struct loss_peer *peer = loss_peer_of(&node->replica->loss, member);
-    bool is_durable = has_holes(peer) && loss_is_durable(node);
+    bool is_durable = is_incomplete(peer) && loss_is_durable(node);
     put_statement(node, is_new_link ? 0 : node->member_ids[member], is_durable, to);
     peer->told_digest = digest_for(node, member, is_durable);
-    peer->is_due = has_holes(peer) && !is_durable;
+    peer->is_due = is_incomplete(peer) && !is_durable;
     node->replica->loss.awaits_disk |= peer->is_due;
 }
 
@@ -64,8 +64,8 @@ bool loss_has_news_for(struct node *node, uint32_t member) {
     struct loss_peer *peer = loss_peer_of(&node->replica->loss, member);
     if (!peer->is_due || is_self(node, member) || node->peers->members[member]->phase != PEER_READY)
         return false;
-    bool is_durable = has_holes(peer) && loss_is_durable(node);
-    peer->is_due = has_holes(peer) && !is_durable;
+    bool is_durable = is_incomplete(peer) && loss_is_durable(node);
+    peer->is_due = is_incomplete(peer) && !is_durable;
     node->replica->loss.awaits_disk |= peer->is_due;
     return peer->told_digest != digest_for(node, member, is_durable);
 }

@@ -16,7 +16,8 @@ static uint32_t keyspace_index(const struct node *node, const struct placement *
 /* --- a log that may have lost its end --------------------------------------------------------- */
 
 /* Only consensus is harmed by one lost copy: the next round would replace all others. Such a record
- * was most likely never acknowledged, so this is no hole, and needs no intact replica. */
+ * was most likely never acknowledged, so this is no incomplete range, and needs no intact
+ * replica. */
 void loss_doubt_log(struct node *node, const char *why) {
     struct trust *trust = &node->replica->trust;
     bool has_votes = false;
@@ -31,7 +32,7 @@ void loss_doubt_log(struct node *node, const char *why) {
         return;
     MARK(node, LOG_END_DOUBTED);
     narrate(node, NOTE_WARNING, why);
-    node->replica->loss.holes.is_unsaved = true;
+    node->replica->loss.incomplete.is_unsaved = true;
 }
 
 /* A torn record is the normal result of a power cut, so the node waits for no replica that is down.
@@ -78,10 +79,10 @@ void loss_review_log(struct node *node) {
             return;
     }
     loss->doubts_log = loss->lacks_unsynced = false;
-    loss->holes.is_unsaved = true;
+    loss->incomplete.is_unsaved = true;
 }
 
-/* The keyspaces in which the node has no vote, although it need not have a hole. */
+/* The keyspaces in which the node has no vote, although it need not be incomplete. */
 static uint32_t abstains_in(const struct node *node, uint16_t partition) {
     uint32_t keyspaces = 0;
     for (uint32_t i = 0; i < node->keyspace_count; i++) {
@@ -95,7 +96,7 @@ static uint32_t abstains_in(const struct node *node, uint16_t partition) {
     return keyspaces;
 }
 
-/* --- holes ------------------------------------------------------------------------------------ */
+/* --- incomplete ranges ------------------------------------------------------------------------ */
 
 /* A repair may have put an older value in the place of the lost one, so the store's answer for the
  * key does not tell. */
@@ -117,9 +118,9 @@ bool loss_is_quarantined(const struct node *node, const struct placement *place,
 /* Whether the key is in one of the keyspaces, and this node may lack it. */
 static bool lacks_key(const struct node *node, const struct placement *place, struct bytes key,
                       uint32_t keyspaces) {
-    const struct hole *hole = &node->replica->loss.holes.of[place->partition];
+    const struct incomplete_range *range = &node->replica->loss.incomplete.of[place->partition];
     return keyspaces != 0 && (keyspaces >> keyspace_index(node, place) & 1) != 0 &&
-           (hole_is_whole(hole, keyspace_index(node, place)) ||
+           (incomplete_is_any_key(range, keyspace_index(node, place)) ||
             loss_is_quarantined(node, place, key));
 }
 
@@ -142,16 +143,19 @@ struct keyspace_losses loss_of_member(const struct node *node, uint32_t member,
     if (node->phase == NODE_RECOVERING)
         return found;
     if (is_self(node, member)) {
-        found.holes = holes_in(&loss->holes, partition) | abstains_in(node, partition);
-        found.hopeless = loss->holes.of[partition].hopeless;
-        found.lost = loss->holes.of[partition].reported | loss_damaged_only_copies(node, partition);
+        found.incomplete =
+            incomplete_in(&loss->incomplete, partition) | abstains_in(node, partition);
+        found.hopeless = loss->incomplete.of[partition].hopeless;
+        found.lost =
+            loss->incomplete.of[partition].reported | loss_damaged_only_copies(node, partition);
         return found;
     }
     const struct statement *told = &loss->peers.items[member].latest.told;
     for (uint32_t i = 0; told->keyspaces.size + told->leaves.size > 0 && i < node->keyspace_count;
          i++) {
         struct bytes leaves = statement_leaves(told, keyspace_scope(&node->keyspaces[i].config));
-        found.holes |= (uint32_t)leaf_ranges_meet(leaves, leaf_range_of_partition(partition)) << i;
+        found.incomplete |= (uint32_t)leaf_ranges_meet(leaves, leaf_range_of_partition(partition))
+                            << i;
     }
     return found;
 }
@@ -161,23 +165,24 @@ bool loss_covers_key(const struct node *node, const struct placement *place, str
     return lacks_key(node, place, key, own.hopeless | own.lost);
 }
 
-bool loss_has_hole(const struct node *node, const struct placement *place, uint32_t member) {
-    uint32_t holes = is_self(node, member) ? holes_in(&node->replica->loss.holes, place->partition)
-                                           : loss_of_member(node, member, place->partition).holes;
-    return holes != 0 && (holes >> keyspace_index(node, place) & 1) != 0;
+bool loss_is_incomplete(const struct node *node, const struct placement *place, uint32_t member) {
+    uint32_t incomplete = is_self(node, member)
+                              ? incomplete_in(&node->replica->loss.incomplete, place->partition)
+                              : loss_of_member(node, member, place->partition).incomplete;
+    return incomplete != 0 && (incomplete >> keyspace_index(node, place) & 1) != 0;
 }
 
 static bool stops_majority(const struct node *node, const struct placement *place,
                            uint32_t places) {
-    uint32_t holes = 0, given_up = 0;
+    uint32_t incomplete = 0, given_up = 0;
     for (uint32_t i = 0; i < place->n; i++) {
         bool is_given_up = member_parting(node, place->list[i]) == MEMBER_IS_LOST;
         if ((places >> i & 1) == 0)
             continue;
         given_up += is_given_up;
-        holes += !is_given_up && loss_has_hole(node, place, place->list[i]);
+        incomplete += !is_given_up && loss_is_incomplete(node, place, place->list[i]);
     }
-    return holes > 0 && holes + given_up >= most_of(bits_count(places));
+    return incomplete > 0 && incomplete + given_up >= most_of(bits_count(places));
 }
 
 /* With `w: local`, a ballot also needs most of the replicas in its client's data centre. */
@@ -208,7 +213,7 @@ bool loss_may_be_outdated(const struct node *node, uint16_t partition,
             continue;
         heard++;
         intact += is_self(node, member) || (loss->peers.items[member].latest.told.is_aware &&
-                                            !loss_has_hole(node, &place, member));
+                                            !loss_is_incomplete(node, &place, member));
     }
     return heard < place.before && intact < most_of(place.before);
 }

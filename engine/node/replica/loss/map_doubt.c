@@ -5,17 +5,17 @@
 #include "engine/node/replica/replica_state.h"
 
 void map_doubt_set(struct node *node, bool doubts) {
-    struct holes *holes = &node->replica->loss.holes;
-    holes->is_unsaved |= holes->doubts_map != doubts;
-    holes->changes += holes->doubts_map != doubts;
-    holes->doubts_map = doubts;
+    struct incomplete_ranges *incomplete = &node->replica->loss.incomplete;
+    incomplete->is_unsaved |= incomplete->doubts_map != doubts;
+    incomplete->changes += incomplete->doubts_map != doubts;
+    incomplete->doubts_map = doubts;
 }
 
 /* A floor without gaps only announces a confirmation, and its sender's statement may be older. */
 void map_doubt_review(struct node *node) {
     const struct loss_state *loss = &node->replica->loss;
-    bool doubts = loss->holes.doubts_map;
-    if (!doubts && loss->holes.was_confirmed)
+    bool doubts = loss->incomplete.doubts_map;
+    if (!doubts && loss->incomplete.was_confirmed)
         return;
     bool is_settled = node->moving.phase == MOVING_JOINT && !node->replica->leftovers.wait;
     for (uint32_t member = 0; members_next(node, &member); member++) {
@@ -29,6 +29,6 @@ void map_doubt_review(struct node *node) {
 }
 
 bool map_doubt_needs_operator(const struct node *node) {
-    return node->replica->loss.holes.doubts_map && node->replica->leftovers.wait &&
+    return node->replica->loss.incomplete.doubts_map && node->replica->leftovers.wait &&
            write_floor_has_heard_all(node);
 }

@@ -8,7 +8,7 @@
  *     the doubt ends      the node has the map of a confirmed member without doubt, or the operator
  *                         accepts the loss, or a move ends while no keys wait to be dropped
  *
- * The doubt is stored and told with the holes (holes.h).
+ * The doubt is stored and told with the incomplete ranges (incomplete.h).
  */
 #ifndef DUNLIN_NODE_MAP_DOUBT_H
 #define DUNLIN_NODE_MAP_DOUBT_H

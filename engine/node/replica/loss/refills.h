@@ -8,7 +8,7 @@
  *
  * Members save these times with the positions of logs, and pass them on when they meet.
  *
- *     refills_note(node, member);                    // its statement has holes
+ *     refills_note(node, member);                    // it says that it is incomplete
  *     if (refills_may_have_missed(node, &place, &object)) ...
  */
 #ifndef DUNLIN_NODE_REFILLS_H

@@ -12,7 +12,7 @@ static struct peer_positions *positions_of(const struct node *node, uint32_t mem
 }
 
 static uint32_t own_directory(const struct node *node) {
-    return (uint32_t)node->replica->loss.holes.directories.own;
+    return (uint32_t)node->replica->loss.incomplete.directories.own;
 }
 
 static void put_positions(const struct node *node, uint32_t member, struct buffer *to) {

@@ -2,7 +2,7 @@
  *
  *     the node's own position    travels with the next message on each link, once it has changed
  *     those of its peers         are in the record "positions", and in the floor of each new link
- *     a position that it lacks   opens holes, as if the disk were lost (holes.h)
+ *     a position that it lacks   opens incomplete ranges, as if the disk were lost (incomplete.h)
  *
  * A restored node forgets all positions. So it hears one of its former directory exactly if some
  * member has outlived the backup. If none has, and none is empty, all have been restored.

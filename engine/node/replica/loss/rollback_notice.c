@@ -23,15 +23,15 @@ static void check_own(struct node *node, const struct log_position *told) {
     struct loss_state *loss = &node->replica->loss;
     const struct own_lives *lives = &node->replica->rollback.lives;
     uint64_t first_life = lives->of[0].incarnation;
-    if (told->directory != (uint32_t)loss->holes.directories.own) {
+    if (told->directory != (uint32_t)loss->incomplete.directories.own) {
         /* A life on this disk went by the former id until it heard that the disk is old. */
         if (loss->has_old_disk && told->incarnation > first_life &&
             own_lives_find(lives, told->incarnation) == lives->count)
             miss_life(node, told->incarnation);
-        if (!loss->holes.is_restored)
+        if (!loss->incomplete.is_restored)
             return;
         miss_life(node, first_life - 1); /* A restored node knows no life of its original. */
-        holes_miss_original(&loss->holes);
+        incomplete_miss_original(&loss->incomplete);
         lose_writes(node,
                     "was restored into a cluster that has gone on, and refills from the others");
         return;
@@ -48,7 +48,7 @@ static void check_own(struct node *node, const struct log_position *told) {
         break;
     case LOG_IS_ROLLED_BACK:
         miss_life(node, told->incarnation);
-        holes_roll_back(&loss->holes, loss_draw_directory(node));
+        incomplete_roll_back(&loss->incomplete, loss_draw_directory(node));
         lose_writes(node, "hears that its disk has gone back to an earlier state, and refills from "
                           "the others");
         break;
@@ -58,8 +58,8 @@ static void check_own(struct node *node, const struct log_position *told) {
 /* The member may have vouched for its data without knowing of that life. */
 static void pass_on(struct node *node, uint32_t member) {
     struct loss_state *loss = &node->replica->loss;
-    if (loss->holes.count > 0) {
-        holes_forget_sessions(&loss->holes);
+    if (loss->incomplete.count > 0) {
+        incomplete_forget_sessions(&loss->incomplete);
         trust_void_sessions(&node->replica->trust, member);
     }
     loss_peer_of(loss, member)->told_digest = 0;

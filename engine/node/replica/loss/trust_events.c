@@ -111,7 +111,7 @@ void replica_check_trust(const struct node *node) {
     const struct replica_set *set = &trust->partitions[partition].replicas;
     struct preference preference = preference_of(node, partition, KEYS_ANY);
     trust_check(trust);
-    holes_check(&node->replica->loss.holes);
+    incomplete_check(&node->replica->loss.incomplete);
     CHECK(trust->peer_count == node->member_places && set->count == preference.owners);
     for (uint32_t place = 0; place < set->count; place++) {
         uint32_t member = preference.list[place];
@@ -153,7 +153,7 @@ void replica_review_partitions(struct node *node) {
 
 void replica_tell_floor(struct node *node, uint32_t member, bool is_new_link) {
     const struct trust *trust = &node->replica->trust;
-    struct buffer partitions = {0}, gaps = {0}, holes = {0}, statement = {0}, positions = {0};
+    struct buffer partitions = {0}, gaps = {0}, incomplete = {0}, statement = {0}, positions = {0};
     uint32_t count = 0;
     for (uint16_t i = 0; trust_count_to_sync(trust) > 0 && i < trust->partition_count; i++) {
         if (trust_obstacle(trust, TRUST_READS, i).reason == TRUST_OK)
@@ -163,21 +163,21 @@ void replica_tell_floor(struct node *node, uint32_t member, bool is_new_link) {
     }
     buffer_put_varint(&gaps, count);
     buffer_append(&gaps, buffer_bytes(&partitions));
-    loss_list_leaves(node, &holes);
+    loss_list_leaves(node, &incomplete);
     loss_tell(node, member, is_new_link, &statement);
     rollback_refresh(node);
     rollback_tell_all(node, member, is_new_link, &positions);
     struct floor_news news = {
         .may_keep_last_copies = readiness_may_keep_last_copies(node),
         .gaps = buffer_bytes(&gaps),
-        .holes = buffer_bytes(&holes),
+        .incomplete = buffer_bytes(&incomplete),
         .statement = buffer_bytes(&statement),
         .positions = buffer_bytes(&positions),
     };
     write_floor_tell(node, member, &news);
     buffer_deinit(&partitions);
     buffer_deinit(&gaps);
-    buffer_deinit(&holes);
+    buffer_deinit(&incomplete);
     buffer_deinit(&statement);
     buffer_deinit(&positions);
 }

@@ -1,6 +1,6 @@
 # Two nodes are given up, and the other three lose their manifests. The two must not count as
 # intact, or no loss is reported.
-# proof: engine/node/replica/loss/holes.c
+# proof: engine/node/replica/loss/incomplete.c
 # - bits_count(lacking) < min_u32(bits_count(counted),
 # + bits_count(kept & ~places) < min_u32(bits_count(replicas),
 name: given_up_nodes_hide_a_loss

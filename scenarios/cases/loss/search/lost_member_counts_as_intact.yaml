@@ -1,6 +1,6 @@
 # One of two replicas is given up, and then the other loses its disk. No copy is left, so the loss
 # must be reported.
-# proof: engine/node/replica/loss/holes.c
+# proof: engine/node/replica/loss/incomplete.c
 # - bits_count(lacking) < min_u32(bits_count(counted),
 # + bits_count(kept & ~places) < min_u32(bits_count(replicas),
 name: lost_member_counts_as_intact

@@ -1,8 +1,8 @@
 # Both replicas lose their disks, the clocks go back, and n5 restarts before it has met anybody. By
 # its time the new directory is the earlier one, but it is empty, so the loss must be reported.
-# proof: engine/node/replica/loss/holes.c
-# - if (is_news && note->id != holes->directories.own)
-# + if (is_news && note->id < holes->directories.own)
+# proof: engine/node/replica/loss/incomplete.c
+# - if (is_news && record->id != incomplete->directories.own)
+# + if (is_news && record->id < incomplete->directories.own)
 name: new_disk_seems_the_older_one
 duration: 35ms
 converge_within: 180s
