@@ -3,9 +3,9 @@
 #
 # The bug: A node that is restored into a running cluster vouches for writes that its backup lacks.
 # proof: engine/node/replica/loss/rollback_notice.c
-# - if (!loss->incomplete.is_restored) return; miss_life(node, first_life - 1); /* A restored node knows
-# - no life of its original. */ incomplete_miss_original(&loss->incomplete); lose_writes(node, "was restored
-# - into a cluster that has gone on, and refills from the others");
+# - if (!loss->incomplete.is_restored) return; miss_life(node, first_life - 1); /* A restored node
+# - knows no life of its original. */ incomplete_miss_original(&loss->incomplete); lose_writes(node,
+# - "was restored into a cluster that has gone on, and refills from the others");
 # scenario: drawn/drawn_operators itself by margins regular_reads linearizability serial_updates
 name: restored_among_running_nodes
 duration: 1500ms

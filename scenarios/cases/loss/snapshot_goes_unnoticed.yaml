@@ -1,8 +1,8 @@
 # A node ignores that its peers remember synced writes which its disk lacks.
 # proof: engine/node/replica/loss/rollback_notice.c
-# - miss_life(node, told->incarnation); incomplete_roll_back(&loss->incomplete, loss_draw_directory(node));
-# - lose_writes(node, "hears that its disk has gone back to an earlier state, and refills from "
-# - "the others");
+# - miss_life(node, told->incarnation); incomplete_roll_back(&loss->incomplete,
+# - loss_draw_directory(node)); lose_writes(node, "hears that its disk has gone back to an earlier
+# - state, and refills from " "the others");
 # scenario: drawn/drawn_operators by margins regular_reads linearizability serial_updates
 name: snapshot_goes_unnoticed
 duration: 1930ms

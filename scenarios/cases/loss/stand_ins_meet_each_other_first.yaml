@@ -1,8 +1,8 @@
 # Two stand-ins meet before the intact node tells them of their volumes. They never vote, so locks
 # must work again when the volumes return.
 # proof: engine/node/replica/loss/incomplete.c
-# - the next one. */ renew_record(incomplete);
-# + the next one. */
+# - the new record. */ renew_record(incomplete);
+# + the new record. */
 name: stand_ins_meet_each_other_first
 seed_offset: 9
 duration: 4s

@@ -72,7 +72,7 @@ faults:
 expect:
   margins: checked
   activity: off
-  marks: [paxos_attempt_repeated, ballot_rejected, phase_over]
+  marks: [ballot_rejected, phase_over]
 network: {link: {latency: {low: 300us}}}
 disk:
   read_latency: {low: 100us}

@@ -4,6 +4,7 @@
 # + (void)key->database;
 # scenario: quorums/key_counts by regular_reads
 name: dbsize_counts_expired_keys
+seed_offset: 19
 duration: 5846494725ns
 converge_within: 60s
 cluster:
@@ -41,14 +42,14 @@ operations:
   - {at: 217268964ns, client: plain1, node: n2, remove: k45}
   - {at: 237660440ns, client: brief1, node: n1, set: t23, size: 1600, ttl: 2780ms}
   - {at: 253989618ns, client: plain1, node: n2, set: k132, size: 1600}
-  - {at: 285659947ns, client: brief1, node: n4, set: t25, size: 1600, ttl: 133ms}
+  - {at: 559400us, client: brief1, node: n4, set: t25, size: 1600, ttl: 133ms}
   - {at: 303134055ns, client: brief1, node: n4, set: t24, size: 1600, ttl: 1847ms}
   - {at: 336527237ns, client: plain1, node: n4, remove: k93}
   - {at: 372234396ns, client: brief1, node: n3, set: t27, size: 1600, ttl: 198ms}
   - {at: 402690343ns, client: plain1, node: n3, remove: k119}
   - {at: 443744268ns, client: plain1, node: n2, set: k94, size: 1600}
   - {at: 463751035ns, client: counter1, node: n1, keys: k0}
-  - {at: 554279515ns, client: brief1, node: n2, set: t37, size: 1600, ttl: 2271ms}
+  - {at: 553600us, client: brief1, node: n2, set: t37, size: 1600, ttl: 2271ms}
   - {at: 577317058ns, client: brief1, node: n3, set: t20, size: 1600, ttl: 676ms}
   - {at: 699489049ns, client: counter1, node: n3, keys: k0}
   - {at: 739750973ns, client: counter1, node: n4, keys: k0}
@@ -72,7 +73,7 @@ operations:
   - {at: 4190079956ns, client: counter1, node: n3, keys: k0}
 faults:
   - {at: 1s, kind: upgrade, nodes: "n1 n2 n3 n4", for: 100ms}
-  - {at: 4s, kind: raise_version}
+  - {at: 2346300us, kind: raise_version}
 expect: {activity: off, marks: [partitions_counted, listing_in_move, write_acknowledged_in_move]}
 disk: {read_latency: {low: 78us}, write_latency: {low: 50us}, sync_latency: {low: 1ms}}
 network: {link: {latency: {low: 300us}}}
