@@ -36,7 +36,7 @@ struct floor_news {
     bool may_keep_last_copies; /* replica/readiness.h */
     /* Varints: a count, and this node's partitions that are not in sync. Empty: any may be such. */
     struct bytes gaps;
-    struct bytes positions;        /* replica/loss/rollback.h */
+    struct bytes positions;             /* replica/loss/rollback.h */
     struct bytes incomplete, statement; /* replica/loss/loss.h */
 };
 

@@ -34,9 +34,9 @@ struct dead_bytes {
     struct byte_probe probe;
     struct instant began_at, probe_began_at;
     struct instant paused_until; /* between two probes of a slow disk; 0: no pause */
-    struct instant soon, late; /* when the next one begins, if much or little has changed */
-    struct instant pressing;   /* the same after a removed range, which may hide half of all */
-    struct instant earliest;   /* The earliest start that the speed of the disk allows. */
+    struct instant soon, late;   /* when the next one begins, if much or little has changed */
+    struct instant pressing;     /* the same after a removed range, which may hide half of all */
+    struct instant earliest;     /* The earliest start that the speed of the disk allows. */
     /* The store as it was when the last one began. */
     uint64_t entries, writes, installs, ranges_removed;
     struct wall_time next_expiry; /* among the entries that it found needed; 0: none */

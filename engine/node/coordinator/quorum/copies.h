@@ -50,8 +50,8 @@ struct copies {
     struct member_config *configs; /* their texts are borrowed */
     struct copies_member *members;
     struct ring ring;
-    uint8_t *lacks;                       /* copies_lack() */
-    bool *keeps_hints;                    /* by keeper and by the member that they are for */
+    uint8_t *lacks;    /* copies_lack() */
+    bool *keeps_hints; /* by keeper and by the member that they are for */
     LIST_OF(struct keyspace_incomplete) incomplete; /* only of the keyspaces that have some */
     /* Borrowed; null while the nodes' settings decide. */
     const struct map_contents *map;

@@ -28,8 +28,8 @@ enum { DIRECTORIES_PER_MEMBER = 8 };
 
 struct directory {
     uint64_t member, id;
-    uint64_t generation;     /* 0: the directory has heard of no other one. */
-    struct buffer unlisted;  /* a bitmap of partitions */
+    uint64_t generation;    /* 0: the directory has heard of no other one. */
+    struct buffer unlisted; /* a bitmap of partitions */
     /* `compared` and `is_missed` belong to the node that keeps the record, and are not merged. */
     struct buffer
         compared;   /* Partitions that the keeper has compared with it since its own loss. */
@@ -45,7 +45,7 @@ struct directory_record {
 
 struct directories {
     LIST_OF(struct directory) records; /* by ascending member and id */
-    uint64_t self, own;              /* this node's member id, and its present directory */
+    uint64_t self, own;                /* this node's member id, and its present directory */
 };
 
 void directories_deinit(struct directories *known);

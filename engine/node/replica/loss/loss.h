@@ -43,8 +43,8 @@ struct loss_state {
     struct incomplete_ranges incomplete;
     LIST_OF(struct loss_peer) peers; /* by member */
     struct instant reports_from;     /* A range has lately become hopeless. */
-    bool withholds_report;       /* until then */
-    bool has_news;               /* Own ranges or a peer's may have changed since the last look. */
+    bool withholds_report;           /* until then */
+    bool has_news;        /* Own ranges or a peer's may have changed since the last look. */
     bool has_heard_all;   /* Every member has told this process its floor. */
     bool doubts_log;      /* The node's last votes may be lost (engine/store/store_receipts.h). */
     bool lacks_unsynced;  /* A peer has confirmed that doubt, so reads wait too. */
