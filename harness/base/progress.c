@@ -1,5 +1,6 @@
 #include "harness/base/progress.h"
 
+#include "harness/base/console.h"
 #include "harness/base/machine.h"
 #include "server/text/quoting.h"
 
@@ -57,6 +58,9 @@ static void show(struct progress *progress, uint64_t done, uint64_t parts, const
     append_format(&text, "%" PRIu64 "/%" PRIu64 "  %s  ", done, progress->total, note);
     progress_append_left(now - progress->begun, done * PARTS + parts, progress->total * PARTS,
                          &text);
+    /* A terminal cannot take back a line that it has wrapped. */
+    if (progress->is_terminal && text.size > console_columns())
+        text.size = console_columns();
     (void)fprintf(stderr, "%.*s%s", (int)text.size, (const char *)text.data,
                   progress->is_terminal ? "" : "\n");
     (void)fflush(stderr);
