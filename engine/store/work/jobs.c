@@ -25,12 +25,14 @@ uint64_t store_job_run(struct store *store, enum store_job job, uint64_t bytes, 
     store->now = now;
     if (!instant_reached(now, store_job_due(store, job)))
         return 0;
+    struct work *work = store->work;
+    work->slice_limit = pacing_slice_limit(store);
     /* store_job_due() tells whether more is left. */
     if (job == STORE_JOB_FLUSH)
         (void)flush_pump(store, bytes, effects);
     else
         (void)compaction_pump(store, bytes, now, effects);
-    struct work *work = store->work;
+    work->slice_limit = 0;
     struct merge_job *merge = job == STORE_JOB_FLUSH ? &work->flush.job : &work->compaction.job;
     uint64_t worked = merge->unreported;
     merge->unreported = 0;

@@ -41,7 +41,9 @@ void merge_output_drop(struct merge_output *output) {
 bool merge_output_prepare(struct merge_output *output, uint64_t *slice, bool may_be_job) {
     const struct store *store = output->keys.store;
     may_be_job = may_be_job && merge_job_is_wanted(store);
-    *slice = pacing_fit_to_disk(store, may_be_job ? *slice * MERGE_JOB_SLICES : *slice);
+    *slice *= may_be_job ? MERGE_JOB_SLICES : 1;
+    if (store->work->slice_limit != 0 && *slice > store->work->slice_limit)
+        *slice = store->work->slice_limit;
     table_output_set_write_bytes(&output->keys, *slice);
     table_output_set_write_bytes(&output->values, *slice);
     output->wall = store->wall;

@@ -1,6 +1,5 @@
 #include "engine/store/work/pacing.h"
 
-#include "engine/base/min_max.h"
 #include "engine/store/memtable/memtables.h"
 #include "engine/store/work/compaction_pick.h"
 #include "engine/store/work/work.h"
@@ -61,14 +60,10 @@ struct instant pacing_slice_due(const struct store *store) {
                : (struct instant){0};
 }
 
-uint64_t pacing_fit_to_disk(const struct store *store, uint64_t slice) {
-    if (!work_is_left_to_owner(store) || pacing_slice_bytes(store) > PACING_SLICE_BYTES)
-        return slice;
-    return min_u64(slice, log_priority_write_bytes(&store->work->log_priority));
-}
-
-void pacing_note_table_write(struct store *store, uint64_t bytes, struct duration took) {
-    log_priority_note_write(&store->work->log_priority, bytes, took);
+uint64_t pacing_slice_limit(const struct store *store) {
+    return pacing_slice_bytes(store) == PACING_SLICE_BYTES
+               ? log_priority_write_bytes(&store->work->log_priority)
+               : 0;
 }
 
 void pacing_note_slice(struct store *store, uint64_t bytes) {

@@ -49,9 +49,8 @@ void pacing_note_merged(struct store *store, uint64_t bytes, struct instant now)
 bool pacing_pauses(const struct store *store);
 /* For an owner's jobs: they leave the disk to the log (log_priority.h) as long as little waits. */
 struct instant pacing_slice_due(const struct store *store);
-/* As long as little waits, such a slice is no more than the disk writes in a moment. */
-uint64_t pacing_fit_to_disk(const struct store *store, uint64_t slice);
-void pacing_note_table_write(struct store *store, uint64_t bytes, struct duration took);
+/* As long as little waits, such a slice is no more than the disk writes in a moment. Else 0. */
+uint64_t pacing_slice_limit(const struct store *store);
 /* Of flush or compaction: what was worked off in this step. */
 void pacing_note_slice(struct store *store, uint64_t bytes);
 

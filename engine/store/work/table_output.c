@@ -2,7 +2,7 @@
 
 #include "engine/store/cache/cache.h"
 #include "engine/store/work/level_targets.h"
-#include "engine/store/work/pacing.h"
+#include "engine/store/work/work.h"
 
 void table_output_init(struct table_output *output, struct store *store, uint32_t level,
                        struct table_context *context, enum trouble_kind trouble,
@@ -217,7 +217,7 @@ static void complete_table(struct table_output *output) {
 static void end_write(struct table_output *output) {
     struct store *store = output->store;
     table_builder_drained(output->builder, output->writing);
-    pacing_note_table_write(store, output->writing,
+    log_priority_note_write(&store->work->log_priority, output->writing,
                             duration_between(output->write_began, store->now));
 }
 

@@ -52,6 +52,7 @@ struct work {
     struct instant turn_ends; /* while it gives way, a turn has room for one slice */
     uint64_t turn_bytes;
     struct log_priority log_priority;
+    uint64_t slice_limit;  /* while the owner runs a slice (pacing.h); 0: none */
     bool is_left_to_owner; /* store_leave_jobs_to_owner() */
     uint32_t backup_pins;  /* of store_pin_open(), until they are closed */
 };
