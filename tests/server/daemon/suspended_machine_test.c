@@ -64,7 +64,8 @@ static pid_t find_io_thread(pid_t process) {
     assert_int_equal(glob(text, 0, NULL, &names), 0);
     for (size_t i = 0; i < names.gl_pathc; i++) {
         FILE *file = fopen(names.gl_pathv[i], "r");
-        assert_non_null(file);
+        if (file == NULL)
+            continue; /* The thread has ended. */
         if (fgets(text, sizeof text, file) != NULL && strcmp(text, "dunlin-io\n") == 0)
             found = (pid_t)strtol(names.gl_pathv[i] + start, NULL, 10);
         (void)fclose(file);

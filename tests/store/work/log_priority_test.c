@@ -62,13 +62,13 @@ static void pauses_are_bounded_and_fade_while_the_log_moves(void **state) {
 static void a_table_is_written_in_pieces_that_the_disk_takes_in_a_moment(void **state) {
     (void)state;
     struct log_priority priority = {0};
-    assert_int_equal(log_priority_write_bytes(&priority), 32 * 1024);
-    log_priority_note_write(&priority, 32 * 1024, duration_of_milliseconds(5));
-    assert_int_equal(log_priority_write_bytes(&priority), 320 * 1024);
+    assert_int_equal(log_priority_write_bytes(&priority), 32 << 10);
+    log_priority_note_write(&priority, 32 << 10, duration_of_milliseconds(5));
+    assert_int_equal(log_priority_write_bytes(&priority), 320 << 10);
     log_priority_note_write(&priority, 100, duration_of_milliseconds(5)); /* the end of a table */
-    assert_int_equal(log_priority_write_bytes(&priority), 320 * 1024);
-    log_priority_note_write(&priority, 320 * 1024, duration_of_seconds(2));
-    assert_int_equal(log_priority_write_bytes(&priority), 32 * 1024);
+    assert_int_equal(log_priority_write_bytes(&priority), 320 << 10);
+    log_priority_note_write(&priority, 320 << 10, duration_of_seconds(2));
+    assert_int_equal(log_priority_write_bytes(&priority), 32 << 10);
 }
 
 int main(void) {
