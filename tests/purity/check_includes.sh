@@ -78,7 +78,8 @@ harness/real harness/observe
 harness/explain harness/export harness/replay harness/sweep harness/shrink harness/suite
 reports reports/views reports/tour reports/tradeoff reports/compare harness/explore
 reports/play reports/play/wasm harness/init harness/commands harness"
-HARNESS_CONTRACTS="sim/world.h harness/judge/history.h harness/run/run.h harness/run/run_internal.h"
+HARNESS_CONTRACTS="sim/world.h harness/judge/history.h harness/judge/ledger.h"
+HARNESS_CONTRACTS+=" harness/run/run.h harness/run/run_internal.h"
 SYSTEM_HEADERS='^(stdbool|stdckdint|stddef|stdint|string|limits|xxhash|lz4|zstd|'
 SYSTEM_HEADERS+='utf8proc|nettle/(base64|hmac|memops|sha1|sha2))\.h$'
 # The host lends memory (engine/base/memory.h) and Lua (engine/redis/script_host.h), and stops at a

@@ -23,7 +23,7 @@
 #include "engine/cluster/agreement/agreement_message.h"
 #include "engine/cluster/membership.h"
 #include "engine/node/key_standing.h"
-#include "harness/judge/ledger/ledger.h"
+#include "harness/judge/ledger.h"
 
 /* How to ask a running node what it claims of its copy (engine/node/key_standing.h), and the time.
  * Owners and members are read from the map that the node goes by, or from the scenario. */

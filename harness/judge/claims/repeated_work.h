@@ -16,7 +16,7 @@
 #define DUNLIN_HARNESS_REPEATED_WORK_H
 
 #include "engine/cluster/peer_message.h"
-#include "harness/judge/ledger/ledger.h"
+#include "harness/judge/ledger.h"
 
 enum {
     /* A hint, a whole tree and the comparison after it may each bring one object. */

@@ -12,7 +12,7 @@
 #ifndef DUNLIN_HARNESS_DESTROYED_H
 #define DUNLIN_HARNESS_DESTROYED_H
 
-#include "harness/judge/ledger/ledger.h"
+#include "harness/judge/ledger.h"
 
 /* Notes that no replica or hint knows the change any more. False if that was already noted. */
 bool destroyed_note(struct ledger *ledger, struct change *change, uint64_t now);

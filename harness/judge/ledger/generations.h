@@ -18,7 +18,7 @@
 
 #include "engine/base/deadlines.h"
 #include "engine/data/object/body.h"
-#include "harness/judge/ledger/ledger.h"
+#include "harness/judge/ledger.h"
 
 /* A deadline in milliseconds, and the update that set it. */
 struct dating {

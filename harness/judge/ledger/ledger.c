@@ -1,4 +1,4 @@
-#include "harness/judge/ledger/ledger.h"
+#include "harness/judge/ledger.h"
 
 #include "engine/base/hash.h"
 #include "engine/data/object/revision.h"

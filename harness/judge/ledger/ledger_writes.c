@@ -1,6 +1,6 @@
 /* The ledger's entries on who has had a write, and who has lost it. ledger_losses.c finds the
  * losses, and truth_copies.c says what they excuse. */
-#include "harness/judge/ledger/ledger.h"
+#include "harness/judge/ledger.h"
 
 void ledger_note_arrival(struct ledger *ledger, uint32_t id, uint32_t node, uint64_t now) {
     struct write_record *write = &ledger->history->writes[id];

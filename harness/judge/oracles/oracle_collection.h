@@ -11,7 +11,7 @@
 #ifndef DUNLIN_HARNESS_ORACLE_COLLECTION_H
 #define DUNLIN_HARNESS_ORACLE_COLLECTION_H
 
-#include "harness/judge/ledger/ledger.h"
+#include "harness/judge/ledger.h"
 
 struct collection_watch {
     uint64_t whole_at;    /* when all members last had been at rest for long enough; 0: never */

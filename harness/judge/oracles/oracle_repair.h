@@ -5,7 +5,7 @@
 #ifndef DUNLIN_HARNESS_ORACLE_REPAIR_H
 #define DUNLIN_HARNESS_ORACLE_REPAIR_H
 
-#include "harness/judge/ledger/ledger.h"
+#include "harness/judge/ledger.h"
 
 /* No fault has been active since `quiet_since`. Each key is judged by its own replicas. */
 void oracle_check_repair(struct history *history, const struct ledger *ledger, uint64_t quiet_since,

@@ -7,7 +7,7 @@
  *     n3  -- write --------------------------------->     a copy is left: nothing may be lost
  */
 #include "engine/base/min_max.h"
-#include "harness/judge/ledger/ledger.h"
+#include "harness/judge/ledger.h"
 #include "harness/judge/record/key_promises.h"
 #include "harness/judge/truth/truth_consensus.h"
 #include "harness/judge/truth/truth_reports.h"

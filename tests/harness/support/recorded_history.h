@@ -11,7 +11,7 @@
 #ifndef DUNLIN_TESTS_HARNESS_RECORDED_HISTORY_H
 #define DUNLIN_TESTS_HARNESS_RECORDED_HISTORY_H
 
-#include "harness/judge/ledger/ledger.h"
+#include "harness/judge/ledger.h"
 #include "harness/judge/oracles/oracle.h"
 
 struct recorded {

@@ -1,4 +1,4 @@
-#include "harness/judge/ledger/ledger.h"
+#include "harness/judge/ledger.h"
 #include "tests/harness/support/recorded_history.h"
 
 #include <setjmp.h>
