@@ -173,7 +173,7 @@ FAILS_IN = {
 # planted bug that it must notice.
 PLANTED = "../scenarios/cases/*/*.yaml"
 FAILS_BY = {
-    "repair": "run_truth_test.c", "backup_risk": "oracle_backup_risk_test.c",
+    "repair": PLANTED, "backup_risk": "oracle_backup_risk_test.c",
     "phantom_values": "oracle_reads_test.c", "false_concurrency": "oracle_reads_test.c",
     "replica_monotone": "oracle_replicas_test.c", "false_absence": "oracle_replicas_test.c",
     "placement": "oracle_placement_test.c", "removed_members": "oracle_members_test.c",
