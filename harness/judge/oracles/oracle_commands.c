@@ -229,6 +229,22 @@ static void append_conflict(const struct history *history, uint32_t key,
     }
 }
 
+/* Lists of known failures name a conflict by these texts. */
+static void take_rule(struct violation *violation, const struct order_conflict *conflict) {
+    if (conflict->kind == CONFLICT_UNEXPLAINED)
+        violation_take_rule(violation,
+                            "no order explains %s, begun at %f s, beside the commands before it");
+    else if (conflict->kind == CONFLICT_EARLY)
+        violation_take_rule(violation,
+                            "a read of %s gave #%u and ended at %f s, before that was written");
+    else if (conflict->kind == CONFLICT_ABSENT)
+        violation_take_rule(violation, "%s was absent in a read that ended at %f s: #%u was there "
+                                       "by %f s, and no delete can stand between");
+    else
+        violation_take_rule(violation, "%s went back: #%u was there by %f s and again at %f s, "
+                                       "and %s in between");
+}
+
 enum order_verdict oracle_check_order(struct history *history, struct ordered_command *commands,
                                       uint32_t count, struct instant now) {
     struct order_conflict conflict;
@@ -245,10 +261,11 @@ enum order_verdict oracle_check_order(struct history *history, struct ordered_co
     } else {
         append_conflict(history, operation->key, &conflict, &text);
     }
-    history_fail(history,
-                 VIOLATION(ORACLE_LINEARIZABILITY, now, .key = named(operation->key),
-                           .writes = {conflict.value, conflict.other}),
-                 "%.*s", (int)text.size, (const char *)text.data);
+    struct violation *violation =
+        VIOLATION(ORACLE_LINEARIZABILITY, now, .key = named(operation->key),
+                  .writes = {conflict.value, conflict.other});
+    take_rule(violation, &conflict);
+    history_fail(history, violation, "%.*s", (int)text.size, (const char *)text.data);
     buffer_deinit(&text);
     return verdict;
 }
