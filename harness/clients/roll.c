@@ -283,7 +283,10 @@ void roll_prepare_force(struct roll *roll, const struct cluster_map *map) {
     buffer_deinit(&problem);
 }
 
+/* If empty machines have taken all places, the command may find nothing to force, and no new map
+ * ends the wait. */
 void roll_note_force_refusal(struct roll *roll, struct bytes sentence) {
+    roll->awaits_force &= roll_has_any_forced_out(roll);
     buffer_clear(&roll->refusal);
     buffer_append(&roll->refusal, sentence);
 }
