@@ -5,9 +5,9 @@
 # - note_astray(claims, stored, changes);
 # + ;
 name: empty_nodes_fall_back_to_one_replica
+seed_offset: 493443
 duration: 1672ms
 converge_within: 222s
-seed_offset: 493439
 cluster:
   nodes: 2
   founders: 1

@@ -4,7 +4,7 @@
 # - are_well = link->spell.condition == CONDITION_WELL
 # + are_well = link->spell.condition >= CONDITION_AILING
 name: update_shed_over_a_bad_link
-seed_offset: 849104
+seed_offset: 849106
 duration: 3900ms
 converge_within: 180s
 cluster:

@@ -5,9 +5,9 @@
 # - !may_force(node, next, problem)) {
 # + (false && !may_force(node, next, problem))) {
 name: forced_map_through_a_node_given_up
+seed_offset: 86
 duration: 1s
 converge_within: 20s
-seed_offset: 23
 cluster:
   nodes: 5
   partitions: 2

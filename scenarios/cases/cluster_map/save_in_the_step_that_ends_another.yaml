@@ -6,7 +6,7 @@
 # - &number);
 # + enum store_status status = store_checkpoint(node->store, &number);
 name: save_in_the_step_that_ends_another
-seed_offset: 999844
+seed_offset: 999848
 duration: 1025200us
 converge_within: 522s
 cluster:

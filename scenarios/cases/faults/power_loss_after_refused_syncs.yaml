@@ -4,9 +4,9 @@
 # - history_note_refusals(injector->history, node, true,
 # + history_note_refusals(injector->history, node, false,
 name: power_loss_after_refused_syncs
+seed_offset: 502108
 duration: 5111ms
 converge_within: 402s
-seed_offset: 502107
 cluster:
   checks_strict: false
   nodes: 4

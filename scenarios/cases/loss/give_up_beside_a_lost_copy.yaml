@@ -6,6 +6,7 @@
 # + if (false)
 # scenario: topology/leaver_and_a_lost_disk by lost_writes
 name: give_up_beside_a_lost_copy
+seed_offset: 3
 duration: 2480ms
 cluster:
   nodes: 4

@@ -4,7 +4,7 @@
 # - needed += truth_clock_skew(run->history, WHOLE_RUN);
 # + ;
 name: consensus_ballot_ahead_of_all_clocks
-seed_offset: 785273
+seed_offset: 785279
 cluster:
   nodes: 5
   node_settings:

@@ -4,7 +4,7 @@
 # - history->truth.uptime->nodes[node].impaired_until + limit
 # + limit
 name: stop_outlasts_its_fault
-seed_offset: 249162
+seed_offset: 249220
 duration: 23491845us
 converge_within: 402s
 cluster:

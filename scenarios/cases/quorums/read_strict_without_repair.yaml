@@ -8,6 +8,7 @@
 # scenario: quorums/strict_reads by regular_reads
 # scenario: family/failed_write_vanishes
 name: read_strict_without_repair
+seed_offset: 231
 duration: 27ms
 converge_within: 60s
 cluster:
@@ -33,4 +34,3 @@ reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 3}
   - {figure: flushes, at_least: 1}
-seed_offset: 58

@@ -7,7 +7,7 @@
 # - uptime->fault_at != 0 &&
 # + false &&
 name: status_forgets_lost_keys_at_a_start
-seed_offset: 276610
+seed_offset: 276612
 duration: 44865585877ns
 converge_within: 291s
 cluster:
