@@ -48,7 +48,7 @@ void store_hold_log(struct store *store, bool holds) {
 }
 
 struct duration store_sync_time(const struct store *store) {
-    return store->log->sync_time;
+    return store->log->sync_timing.least;
 }
 
 bool store_has_held_log(const struct store *store) {

@@ -1,7 +1,6 @@
 #include "engine/store/log/log_writer.h"
 
 #include "engine/base/list.h"
-#include "engine/base/min_max.h"
 #include "engine/store/log/log_batch.h"
 #include "engine/store/log/log_record.h"
 
@@ -199,27 +198,11 @@ static void on_written(struct log_writer *log, struct instant now) {
         log->sync_due = instant_after(now, log->interval);
 }
 
-/* If twice the bytes take no longer, the time is not that of the bandwidth. Two syncs can show that
- * by chance. The write before a sync counts too: a full cache holds it up, and leaves each sync the
- * same amount to do. */
-static void time_sync(struct log_writer *log, struct instant now) {
-    enum { EQUAL_SYNCS = 3 };
-    struct log_equal_syncs *equal = &log->equal_syncs;
-    uint64_t took = duration_between(log->sync_began, now).nanoseconds, bytes = log->sync_bytes;
-    uint64_t whole = log->sync_waited.nanoseconds + took;
-    if (max_u64(whole, equal->nanoseconds) - min_u64(whole, equal->nanoseconds) > whole / 8)
-        *equal = (struct log_equal_syncs){0, whole, bytes, bytes};
-    equal->least_bytes = min_u64(equal->least_bytes, bytes);
-    equal->most_bytes = max_u64(equal->most_bytes, bytes);
-    bool is_fixed = ++equal->count >= EQUAL_SYNCS && equal->most_bytes >= 2 * equal->least_bytes;
-    if (is_fixed || log->sync_time.nanoseconds == 0 || took < log->sync_time.nanoseconds)
-        log->sync_time.nanoseconds = took;
-}
-
 static void on_synced(struct log_writer *log, struct instant now) {
     if (sync_is_pending(log))
         return;
-    time_sync(log, now);
+    sync_timing_note(&log->sync_timing, log->sync_waited, duration_between(log->sync_began, now),
+                     log->sync_bytes);
     log->name_synced = true;
     log->receipt.is_due = log->receipt.is_kept;
     if (!log->receipt.is_due)

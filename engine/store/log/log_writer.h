@@ -30,6 +30,7 @@
 #include "engine/store/log/log_receipt.h"
 #include "engine/store/log/log_removal.h"
 #include "engine/store/log/log_supply.h"
+#include "engine/store/log/sync_timing.h"
 #include "engine/store/store_subtotals.h"
 
 /* A segment that was written in this life. */
@@ -74,10 +75,7 @@ struct log_writer {
     struct instant write_began, sync_began;
     struct duration write_took, sync_waited; /* the last write; the last before that sync */
     uint64_t sync_bytes, bytes_before_sync;  /* that the last sync covered; `bytes_written` then */
-    struct log_equal_syncs { /* the last ones in a row that have taken equally long */
-        uint64_t count, nanoseconds, least_bytes, most_bytes;
-    } equal_syncs;
-    struct duration sync_time; /* whatever the sync covers; 0: none has ended */
+    struct sync_timing sync_timing;
 
     struct log_segment *segments; /* oldest first; the last is the open one */
     uint32_t segment_count, segment_capacity;

@@ -1,8 +1,8 @@
 # A sync serves any number of writes. When each began to take 300 ms, that passed for a queue, and
 # a load that the disks had room for was refused for twenty seconds.
-# proof: engine/store/log/log_writer.c
-# - if (is_fixed || log
-# + if ((is_fixed && false) || log
+# proof: engine/store/log/sync_timing.c
+# - if (is_fixed || timing
+# + if ((is_fixed && false) || timing
 name: syncs_become_slow_under_load
 duration: 8s
 cluster: {nodes: 3, partitions: 16}
