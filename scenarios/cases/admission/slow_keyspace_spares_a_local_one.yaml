@@ -4,7 +4,7 @@
 # - return (idle & others) != 0 &&
 # + return (idle & others) == others &&
 name: slow_keyspace_spares_a_local_one
-seed_offset: 2
+seed_offset: 48
 duration: 23s
 cluster:
   nodes: 6

@@ -4,7 +4,7 @@
 # - longest == 0 ? timeout / 4 :
 # + false ? timeout / 4 :
 name: slow_owner_returns_beside_a_new_node
-seed_offset: 843349
+seed_offset: 843351
 duration: 6870742826ns
 cluster:
   nodes: 4

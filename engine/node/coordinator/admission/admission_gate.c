@@ -31,18 +31,19 @@ static bool are_enough(struct node *node, const struct quorum *plan, struct inst
            ((needed & QUORUM_OF_WRITE) == 0 || quorum_can_write(plan, owners, fallbacks, NULL));
 }
 
-/* A hint makes more work than it saves, so it takes idle replicas to do without a busy one.
- * Fallbacks count only if all others are idle. Nothing is reserved with them, so their credit must
- * cover what has `passed` a busy replica, and is not answered yet. */
+/* A hint makes more work than it saves, so it takes idle replicas, for which nobody waits, to do
+ * without a busy one. Fallbacks count only if all others are idle. Nothing is reserved with them,
+ * so their credit must cover what has `passed` a busy replica, and is not answered yet. */
 static bool others_suffice(struct node *node, const struct quorum *plan, struct instant began,
                            uint32_t others, uint64_t passed, enum lane_kind kind, unsigned needed) {
     uint32_t fallbacks = route_fallbacks(node, plan, began, (needed & QUORUM_OF_READ) != 0);
     uint32_t idle = 0;
     for (uint32_t i = 0; i < plan->list_size; i++) {
-        const struct lane *lane =
-            quorum_has(others | fallbacks, i) ? lane_at(node, plan, i, kind) : NULL;
-        if (lane != NULL && lane_is_idle(lane, node->now) && (i < plan->n || passed < lane->limit))
-            idle |= 1U << i;
+        if (!quorum_has(others | fallbacks, i))
+            continue;
+        const struct lane *lane = lane_at(node, plan, i, kind);
+        bool is_idle = lane->first == NULL && lane_is_idle(lane, node->now);
+        idle |= (uint32_t)(is_idle && (i < plan->n || passed < lane->limit)) << i;
     }
     fallbacks = (idle & others) == others ? idle & fallbacks : 0;
     return (idle & others) != 0 && are_enough(node, plan, began, idle & others, fallbacks, needed);
@@ -50,10 +51,12 @@ static bool others_suffice(struct node *node, const struct quorum *plan, struct 
 
 /* --- before a command begins ------------------------------------------------------------------ */
 
+/* A whole line may overdraw at once, so the margin is small. */
 static bool is_closed(const struct lane *lane, struct admission_turn turn) {
     if (turn.lane == NULL)
         return lane->is_full || lane->first != NULL;
-    return turn.overdraws && lane != turn.lane ? lane->held >= 2 * lane->limit : lane->is_full;
+    bool overdraws = turn.overdraws && lane != turn.lane;
+    return overdraws ? lane->held >= lane->limit + lane->limit / 4 + LANE_UNIT : lane->is_full;
 }
 
 /* A busy replica answers in batches, and is often silent for its threshold. Commands that pass a
@@ -194,27 +197,9 @@ bool admission_own_writes_queue(struct node *node, const struct keyspace *keyspa
 }
 
 /* The other disks have the same load, so it is no surprise that they are late too. */
-static bool own_disk_is_late(struct node *node, const struct request *request) {
-    return request->round.kind == ROUND_WRITE &&
-           (request->round.own_sync == OWN_SYNC_AWAITED ||
-            admission_own_writes_queue(node, request->round.quorum.keyspace));
-}
-
 bool admission_awaits_queues(struct node *node, const struct request *request) {
-    if (admission_several_are_busy(node, request) || own_disk_is_late(node, request))
-        return true;
-    uint32_t queues = 0;
-    for (uint32_t i = 0; i < request->tickets.count; i++) {
-        const struct ticket *ticket = &request->tickets.items[i];
-        if (ticket->number == 0 || is_self(node, ticket->lane->member) ||
-            (ticket->lane->kind == LANE_READ) != (request->round.kind == ROUND_READ))
-            continue;
-        struct instant heard = node->coordinator->members[ticket->lane->member].watch.heard_at;
-        bool has_queue = ticket->load > LANE_QUEUED_ABOVE || node->figures.clients_waiting > 0;
-        if (!has_queue ||
-            instant_reached(node->now, instant_after(heard, node->config.hedge_after)))
-            return false;
-        queues++;
-    }
-    return queues > 0;
+    return admission_several_are_busy(node, request) ||
+           (request->round.kind == ROUND_WRITE &&
+            (request->round.own_sync == OWN_SYNC_AWAITED ||
+             admission_own_writes_queue(node, request->round.quorum.keyspace)));
 }

@@ -91,24 +91,20 @@ static inline void learn(const struct credit *credit, const struct ticket *ticke
 }
 
 void credit_deinit(struct credit *credit) {
-    for (uint32_t keyspace = 0; keyspace < NODE_KEYSPACES_MAX; keyspace++) {
-        for (uint32_t member = 0; member < credit->members[keyspace].count; member++)
-            memory_release(credit->members[keyspace].items[member]);
+    for (uint32_t i = 0; i < credit->lanes.count; i += LANE_KINDS)
+        memory_release(credit->lanes.items[i]);
+    LIST_DEINIT(&credit->lanes);
+    for (uint32_t keyspace = 0; keyspace < NODE_KEYSPACES_MAX; keyspace++)
         LIST_DEINIT(&credit->members[keyspace]);
-    }
 }
 
 uint64_t credit_held(const struct credit *credit) {
     uint64_t held = 0, full = 0;
-    for (uint32_t keyspace = 0; keyspace < NODE_KEYSPACES_MAX; keyspace++) {
-        for (uint32_t member = 0; member < credit->members[keyspace].count; member++) {
-            const struct lane *lane = credit->members[keyspace].items[member];
-            for (uint32_t kind = 0; lane != NULL && kind < LANE_KINDS; kind++, lane++) {
-                CHECK(lane->asked <= lane->held && lane->is_full == (lane->held >= lane->limit));
-                held += lane->held;
-                full += lane->is_full;
-            }
-        }
+    for (uint32_t i = 0; i < credit->lanes.count; i++) {
+        const struct lane *lane = credit->lanes.items[i];
+        CHECK(lane->asked <= lane->held && lane->is_full == (lane->held >= lane->limit));
+        held += lane->held;
+        full += lane->is_full;
     }
     CHECK(full == credit->full);
     return held;
@@ -144,6 +140,7 @@ struct lane *credit_open(struct credit *credit, uint32_t keyspace, uint32_t memb
                                     .kind = (uint8_t)kind,
                                     .syncs_slowly = sync > credit->timeout.nanoseconds / 32};
         set_base(&lanes[kind], lanes[kind].least);
+        *LIST_ADD(&credit->lanes) = &lanes[kind]; /* NOLINT(bugprone-sizeof-expression) */
     }
     return credit->members[keyspace].items[member] = lanes;
 }
@@ -157,12 +154,9 @@ static void set_held(struct credit *credit, struct lane *lane, uint64_t held) {
 }
 
 void credit_withdraw_unused(struct credit *credit, uint32_t member) {
-    for (uint32_t keyspace = 0; keyspace < NODE_KEYSPACES_MAX; keyspace++) {
-        bool is_open = member < credit->members[keyspace].count;
-        struct lane *lane = is_open ? credit->members[keyspace].items[member] : NULL;
-        for (uint32_t kind = 0; lane != NULL && kind < LANE_KINDS; kind++, lane++) {
-            if (lane->held == 0 || lane->is_full)
-                continue;
+    for (uint32_t i = 0; i < credit->lanes.count; i++) {
+        struct lane *lane = credit->lanes.items[i];
+        if (lane->member == member && lane->held > 0 && !lane->is_full) {
             lane_cut(lane, lane->limit - lane->held);
             set_held(credit, lane, lane->held);
         }

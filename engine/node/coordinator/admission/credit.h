@@ -25,8 +25,6 @@ enum lane_kind { LANE_READ, LANE_WRITE, LANE_FORWARD, LANE_UPDATE, LANE_KINDS };
 
 /* Credit counts bytes. A request costs one unit, and the bytes of its value. */
 enum { LANE_UNIT = 4096, LANE_FLOOR = 2 * LANE_UNIT, LANE_FIRST = 16 * LANE_UNIT };
-/* So few requests are no reason to hold a hedge back, or to refuse a late update. */
-enum { LANE_QUEUED_ABOVE = 4 * LANE_UNIT };
 
 struct lane {
     uint64_t limit, held, asked; /* `asked` is the part of `held` that awaits an answer */
@@ -56,6 +54,7 @@ struct lane_path {
 struct credit {
     struct duration timeout, sync; /* `sync`: this node's, when a command last had to ask */
     LIST_OF(struct lane *) members[NODE_KEYSPACES_MAX]; /* LANE_KINDS lanes each, or null */
+    LIST_OF(struct lane *) lanes;                       /* all of them */
     /* Clients give up early, so queues are kept shorter. */
     struct instant hurried_until[NODE_KEYSPACES_MAX];
     uint32_t full; /* lanes */
