@@ -12,7 +12,8 @@
 
 /* The writes of a key since none was under way. */
 struct delete_race {
-    bool is_judged; /* The model knew the key before, and all were undisturbed DELs. */
+    bool is_judged; /* The model knew the key before, and all were acknowledged DELs. */
+    bool was_disturbed;
     bool had_value;
     uint64_t deadline; /* the earliest that this value can have had; 0: none */
     uint32_t found;    /* the sum of their counts */

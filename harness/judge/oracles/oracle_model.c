@@ -8,7 +8,7 @@
  *
  * Increments commute, so the model follows them also where they overlap. After any other overlap
  * it knows nothing of the key until the next SET or DEL. But of DELs that overlap only each other,
- * exactly one must find the value. */
+ * exactly one must find the value. Under faults, at least one must. */
 #include "harness/judge/oracles/oracle_updates.h"
 
 #include "engine/base/text.h"
@@ -270,10 +270,16 @@ static void check_race(struct history *history, uint32_t id, struct key_model *m
                        struct instant now) {
     const struct write_record *write = &history->writes[id];
     struct delete_race *race = &model->race;
-    race->is_judged &= write->was_undisturbed;
+    race->is_judged &= write->action == ACTION_REMOVE && write->outcome == WRITE_ACKNOWLEDGED &&
+                       !write->is_of_flush && truth_ballots_since(&history->truth) <= write->begun;
+    race->was_disturbed |= !write->was_undisturbed;
     race->found += write->has_found;
     if (!race->is_judged || model->under_way > 1 || race->found == race->had_value ||
         (race->deadline != 0 && history->updates->clocks.highest_of_all >= race->deadline))
+        return;
+    struct key_model met;
+    if (race->was_disturbed &&
+        (race->found > 0 || !foresee(history, write->key, write->begun, now, &met)))
         return;
     struct buffer key = {0};
     history_key_text(history, write->key, &key);
