@@ -283,6 +283,7 @@
     X(DELETE_HEARS_TOO_FEW, "a DEL goes on although too few replicas have told a timestamp")       \
     X(DELETE_AWAITS_REPLICA, "fallbacks have a DEL, and it still waits for a replica")             \
     X(DELETE_AWAITS_COUNT, "a hedged DEL is stored, and waits for the first replica's count")      \
+    X(DELETE_LOSES_COUNT, "a DEL is stored, and the only replica that knows its count is lost")    \
     X(DELETE_SENT_BACK, "an owner holds a value that is newer than a DEL, which is dated again")   \
     X(DELETE_TAKEN_BACK, "a replica mints a DEL itself, because the key's owner has not")          \
     X(DELETE_TAKES_BALLOT, "a DEL has met a later ballot, and ends with one of its own")           \

@@ -60,12 +60,15 @@ bool delete_has_come_back(struct node *node, const struct request *request) {
            !timestamp_is_later(request->put.at, answer.known);
 }
 
-/* A hedge may have found the tombstone that the replica before it has minted. That one answers
- * soon, unless it has failed since, so it gets half of the timeout. */
-bool delete_lacks_count(const struct node *node, const struct request *request) {
+/* A second copy may have found the tombstone of the first. Only the replica that has minted the
+ * first knows whether it, or another client's DEL, has removed the value. */
+static bool is_count_unknown(const struct request *request) {
     return request->put.is_client_delete && request->put.has_found_value &&
-           !request->write.existed && quorum_round_awaited(&request->round) > 0 &&
-           instant_before(node->now, request_halfway(request));
+           !request->write.existed && request->put.untold_counts > 0;
+}
+
+bool delete_lacks_count(const struct request *request) {
+    return is_count_unknown(request) && quorum_round_awaited(&request->round) > 0;
 }
 
 /* --- asking first ----------------------------------------------------------------------------- */
@@ -126,6 +129,13 @@ static void encode_steps(const struct node *node, struct timestamp at, struct bu
  * next DEL in doubt. */
 bool delete_goes_on(struct node *node, const struct request *request) {
     const struct write_state *write = &request->write;
+    if (is_count_unknown(request)) {
+        MARK(node, DELETE_LOSES_COUNT);
+        struct operation operation = request_operation(request);
+        operation_fail(node, &operation, OPERATION_IN_DOUBT,
+                       "the replica that knows whether the key existed was lost");
+        return true;
+    }
     if (!request->put.is_client_delete || write->outbid == 0)
         return false;
     bool is_contested = (write->outbid & PEER_FLAG_CONTESTED) != 0 || write->newer.value != 0;
