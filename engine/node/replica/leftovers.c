@@ -69,6 +69,13 @@ void leftovers_release(struct node *node, uint16_t partition) {
     set_state(node, partition, LEFTOVERS_RELEASED);
 }
 
+/* A node that has lost its map has lost track of its moves too, so only its recount can tell. */
+bool leftovers_may_be_last_copies(const struct node *node) {
+    const struct replica *replica = node->replica;
+    return replica->leftovers.found + replica->leftovers.suspected > 0 ||
+           (replica->loss.incomplete.doubts_map && replica->recount.left > 0);
+}
+
 /* A recount that is under way may find more. */
 bool leftovers_take(struct node *node) {
     struct leftovers *leftovers = &node->replica->leftovers;

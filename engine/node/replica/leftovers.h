@@ -40,6 +40,9 @@ void leftovers_note_count(struct node *node, uint16_t partition);
 /* Finds a partition whose leftovers are to become hints now. */
 MUST_USE bool leftovers_next(const struct node *node, uint16_t *partition);
 void leftovers_release(struct node *node, uint16_t partition);
+/* Whether this node may have the last copy of a key that it has yet to hand over. Tombstone GC
+ * waits meanwhile, or the replicas would take that key for deleted. */
+bool leftovers_may_be_last_copies(const struct node *node);
 /* True once, when keys have waited and may all be removed by now. */
 MUST_USE bool leftovers_take(struct node *node);
 

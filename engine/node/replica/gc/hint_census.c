@@ -50,7 +50,8 @@ void hint_census_take(struct node *node, struct buffer *to) {
     if (census->unsynced.size == 0)
         make_list(node, census);
     settle(node, census);
-    if (census->synced.size == 0 || some_hint_waits(node->replica))
+    if (census->synced.size == 0 || some_hint_waits(node->replica) ||
+        leftovers_may_be_last_copies(node))
         return;
     buffer_put_varint(to, node->replica->hints.taken);
     buffer_append(to, buffer_bytes(&census->synced));

@@ -37,6 +37,8 @@ static void explain_promise(const struct node *node, uint32_t member, struct buf
     bool is_away = !is_self(node, member) && status != MEMBER_ALIVE;
     if (is_away)
         text_append(to, status == MEMBER_UNKNOWN ? " was never met" : " is away");
+    else if (is_self(node, member) && leftovers_may_be_last_copies(node))
+        text_append(to, " has yet to hand over keys that have moved without it");
     else if (is_self(node, member) && node->replica->hints.count > 0)
         explain_hints(node, to);
     else

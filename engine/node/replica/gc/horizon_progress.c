@@ -23,6 +23,8 @@ void horizon_tell(struct node *node, uint64_t map) {
         if (hints_are_kept(node, member) && oldest.value <= told.promised.value)
             told.promised.value = oldest.value == 0 ? 0 : oldest.value - 1;
     }
+    if (leftovers_may_be_last_copies(node))
+        told.promised = (struct timestamp){0};
     MARK(node, PROGRESS_GOSSIPED, .number = told.promised.value, .other = told.map,
          .value = bytes_of(&told, sizeof told));
     membership_tell_horizon(membership_to_change(node), &told);

@@ -1,7 +1,9 @@
 # Every member loses the map in which n4 has joined, and the operator accepts the reported loss. n4
-# still has the write, but hands it over only when it joins again. The GC watermark has passed the
-# write by then, so the replicas set it aside.
-# fails by: lost_writes
+# still has the write, but hands it over only when it joins again. It must promise nothing until
+# then, or the GC watermark passes the write, and the replicas set it aside.
+# proof: engine/node/replica/gc/horizon_progress.c
+# - if (leftovers_may_be_last_copies(node))
+# + if (false)
 name: forgotten_joiner_hands_over_too_late
 duration: 15700ms
 converge_within: 408s
