@@ -178,6 +178,16 @@ bool replica_gives_way(struct node *node, uint8_t leaf, uint64_t waiter) {
     return true;
 }
 
+bool replica_defers_rewrite(struct node *node, bool step_was_long, struct bytes stored,
+                            struct bytes brought, uint64_t waiter) {
+    const struct replica *replica = node->replica;
+    if (!step_was_long || stored.size <= brought.size + SCHEDULER_BLOCK_WORK ||
+        replica->last_sequence <= store_written(node->store) || replica->log_is_late)
+        return false;
+    replica_await_log(node, waiter);
+    return true;
+}
+
 static size_t index_of(const struct placement *place) {
     return ((size_t)place->partition * MERKLE_LEAVES + place->leaf) % REPLICA_PLACES;
 }
