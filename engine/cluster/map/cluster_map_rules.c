@@ -266,8 +266,11 @@ static bool centres_are_valid(const struct map_contents *contents, struct buffer
         if (!centres_have_room(contents, &keyspaces[i], problem))
             return false;
     }
-    /* Founders make the first map before they know their version. No older one has such a file. */
-    if (contents->protocol >= PROTOCOL_DEFAULTS || contents->version == 1)
+    /* Founders make the first map before they know their version, and later maps inherit its
+     * keyspaces. No member of an older release has such a file, so only a change is refused. */
+    if (contents->protocol >= PROTOCOL_DEFAULTS ||
+        key_places_find_unnested(contents->keyspaces, contents->keyspace_count) <
+            contents->keyspace_count)
         return true;
     uint32_t odd = key_places_find_unnested(keyspaces, count);
     return odd == count ||

@@ -232,8 +232,12 @@ static void nobody_in_the_north(void) {
     place("s", "{east: 2}", "{east: 2, north: 1}");
 }
 static void torn_centres(void) {
+    struct keyspace_config *in_force = spoiled.keyspaces;
     place("s", "{east: 2}", "{east: 1, west: 1}");
-    spoiled.version = 2;
+    spoiled.next_keyspaces = spoiled.keyspaces;
+    spoiled.next_keyspace_count = spoiled.keyspace_count;
+    spoiled.keyspaces = in_force;
+    spoiled.keyspace_count = 1;
 }
 static void too_many_places(void) {
     place("s", "{east: 8}", "{west: 8}");
@@ -401,6 +405,40 @@ static void more_than_eight_replicas_need_version_8_and_mark_the_format(void **s
     cluster_map_destroy(map);
 }
 
+static struct cluster_map *found_at_version_13(const char *first, const char *second) {
+    struct map_member members[5];
+    struct keyspace_config keyspace = {.name = bytes_of_text("default")};
+    struct buffer problem = {0};
+    for (uint32_t i = 0; i < 5; i++)
+        members[i] = sample_member(i);
+    spoiled = (struct map_contents){.protocol = PROTOCOL_DIRECTORIES,
+                                    .members = members,
+                                    .member_count = 5,
+                                    .keyspaces = &keyspace,
+                                    .partition_count = SAMPLE_PARTITIONS};
+    place("s", first, second);
+    return sample_step(NULL, cluster_map_found(&spoiled, &problem), &problem);
+}
+
+static void version_13_inherits_keyspaces_that_do_not_nest_and_makes_none(void **state) {
+    (void)state;
+    struct cluster_map *map = sample_renew(found_at_version_13("{east: 2}", "{west: 2}"), 0, 7);
+    assert_int_equal(cluster_map_contents(map)->version, 2);
+    cluster_map_destroy(map);
+
+    map = found_at_version_13("{east: 2}", "{east: 2, west: 2}");
+    struct map_change change = {.kind = MAP_KEYSPACE,
+                                .keyspace = cluster_map_contents(map)->keyspaces[0]};
+    struct buffer problem = {0};
+    assert_true(centres_parse(bytes_of_text("{east: 3}"), &change.keyspace.centres));
+    change.keyspace.n = 3;
+    assert_null(cluster_map_stage(map, &change, &problem));
+    buffer_put_u8(&problem, 0);
+    assert_non_null(strstr((const char *)problem.data, CENTRES_DO_NOT_NEST));
+    buffer_deinit(&problem);
+    cluster_map_destroy(map);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_map_comes_back_from_its_bytes),
@@ -413,6 +451,7 @@ int main(void) {
         cmocka_unit_test(of_three_hosts_or_more_none_has_half_of_the_votes),
         cmocka_unit_test(the_first_map_and_older_clusters_keep_all_their_voters),
         cmocka_unit_test(more_than_eight_replicas_need_version_8_and_mark_the_format),
+        cmocka_unit_test(version_13_inherits_keyspaces_that_do_not_nest_and_makes_none),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
