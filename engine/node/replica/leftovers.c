@@ -34,6 +34,11 @@ void leftovers_note(struct node *node, uint16_t partition, bool has_taken_part) 
         set_state(node, partition, has_taken_part ? LEFTOVERS_RELEASED : LEFTOVERS_SUSPECTED);
 }
 
+bool leftovers_are_possible(const struct node *node, uint16_t partition) {
+    return node->map > 1 || node->replica->loss.incomplete.doubts_map ||
+           state_of(node, partition) != LEFTOVERS_NONE;
+}
+
 bool leftovers_are_released(const struct node *node, uint16_t partition) {
     return state_of(node, partition) == LEFTOVERS_RELEASED;
 }

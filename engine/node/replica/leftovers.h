@@ -31,6 +31,8 @@ void leftovers_init(struct node *node);
 void leftovers_deinit(struct leftovers *leftovers);
 /* The node owns fewer keys of the partition. `has_taken_part`: it has itself handed them over. */
 void leftovers_note(struct node *node, uint16_t partition, bool has_taken_part);
+/* Nothing has moved under the first map, unless the node has lost a later one. */
+bool leftovers_are_possible(const struct node *node, uint16_t partition);
 bool leftovers_are_released(const struct node *node, uint16_t partition);
 /* After a refusal the keys wait: to be handed over, or until the node trusts its map. An
  * unconfirmed node may have lost its map, and go by one in which it did not own them yet. */

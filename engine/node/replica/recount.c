@@ -90,7 +90,8 @@ static void begin_recount(struct node *node) {
 
 /* Other keys of the partition are this node's, and this one was. */
 static bool is_left_over(const struct node *node, struct bytes key) {
-    return node->map > 1 && !placement_of(node, key).self_is_owner;
+    return leftovers_are_possible(node, node->replica->recount.partition) &&
+           !placement_of(node, key).self_is_owner;
 }
 
 /* The leaf changes in the same batch. The partition may come back, and a crash may end this count

@@ -2,6 +2,7 @@
 import glob
 import json
 import os
+import pathlib
 import re
 import shutil
 import subprocess
@@ -181,6 +182,31 @@ class LossesTest(ClusterTest):
                       self.dunlin("cluster", "health", "--wait", *self.at, code=3))
         self.dunlin("cluster", "give-up", "--force", *self.at)
         self.dunlin("cluster", "health", "--wait", "60s", *self.at)
+
+    def test_moved_keys_are_handed_back_when_only_the_first_map_is_left(self):
+        self.begin(6, KEYSPACES + QUICK_GC + "store: {compression: none}\n")
+        for name in "n5", "n6":
+            self.dunlin("cluster", "weight", name, "64", *self.at)
+        self.dunlin("cluster", "commit", "--wait", *self.at)
+        self.dunlin("cluster", "health", "--wait", "60s", *self.at)
+        for name in self.nodes.founders:
+            ask(self.nodes.ports[name][0], "SAVE")
+        ask_all(self.nodes.port, [("SET", key, "v") for key in KEYS])
+        self.nodes.stop()
+        address = b"127.0.0.1:%d" % self.nodes.ports["n1"][1]
+        for name in self.nodes.founders:
+            os.remove(f"{self.nodes.data(name)}/cluster.map")
+            for table in pathlib.Path(self.nodes.data(name)).glob("*.table"):
+                table.write_bytes(table.read_bytes().replace(address, address[::-1]))
+        self.nodes.start()
+        for name in self.nodes.founders:
+            self.nodes.await_log(name, "a block cannot be read")
+
+        def all_keys_are_back():
+            subprocess.run([DUNLIN, "cluster", "accept-loss", "--yes", *self.at],
+                           capture_output=True, check=False)
+            return self.values(KEYS) == {b"v"}
+        wait_until(all_keys_are_back, "all keys are back")
 
     def test_a_cache_is_accepted_while_locks_stay_stopped(self):
         stopped = self.await_stopped_locks()
