@@ -2,8 +2,8 @@
 # node that `dunlin cluster upgrade` asks has a new disk, which it must record first. That map was
 # refused for its keyspaces, so the command told the operator to run the command.
 # proof: engine/cluster/map/cluster_map_rules.c
-# - key_places_find_unnested(contents->keyspaces, contents->keyspace_count) < contents->keyspace_count)
-# + contents->version == 1)
+# - key_places_find_unnested(contents->keyspaces, contents->keyspace_count) <
+# + (contents->version == 1 ? 0 : contents->keyspace_count) <
 # unit test: cluster_map_test
 name: upgrade_asks_for_an_upgrade
 duration: 5s
