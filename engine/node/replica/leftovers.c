@@ -34,6 +34,11 @@ void leftovers_note(struct node *node, uint16_t partition, bool has_taken_part) 
         set_state(node, partition, has_taken_part ? LEFTOVERS_RELEASED : LEFTOVERS_SUSPECTED);
 }
 
+bool leftovers_are_possible(const struct node *node, uint16_t partition) {
+    return node->map > 1 || node->replica->loss.incomplete.doubts_map ||
+           state_of(node, partition) != LEFTOVERS_NONE;
+}
+
 bool leftovers_are_released(const struct node *node, uint16_t partition) {
     return state_of(node, partition) == LEFTOVERS_RELEASED;
 }
@@ -67,6 +72,13 @@ bool leftovers_next(const struct node *node, uint16_t *partition) {
 
 void leftovers_release(struct node *node, uint16_t partition) {
     set_state(node, partition, LEFTOVERS_RELEASED);
+}
+
+/* A node that has lost its map has lost track of its moves too, so only its recount can tell. */
+bool leftovers_may_be_last_copies(const struct node *node) {
+    const struct replica *replica = node->replica;
+    return replica->leftovers.found + replica->leftovers.suspected > 0 ||
+           (replica->loss.incomplete.doubts_map && replica->recount.left > 0);
 }
 
 /* A recount that is under way may find more. */

@@ -31,6 +31,8 @@ void leftovers_init(struct node *node);
 void leftovers_deinit(struct leftovers *leftovers);
 /* The node owns fewer keys of the partition. `has_taken_part`: it has itself handed them over. */
 void leftovers_note(struct node *node, uint16_t partition, bool has_taken_part);
+/* Nothing has moved under the first map, unless the node has lost a later one. */
+bool leftovers_are_possible(const struct node *node, uint16_t partition);
 bool leftovers_are_released(const struct node *node, uint16_t partition);
 /* After a refusal the keys wait: to be handed over, or until the node trusts its map. An
  * unconfirmed node may have lost its map, and go by one in which it did not own them yet. */
@@ -40,6 +42,9 @@ void leftovers_note_count(struct node *node, uint16_t partition);
 /* Finds a partition whose leftovers are to become hints now. */
 MUST_USE bool leftovers_next(const struct node *node, uint16_t *partition);
 void leftovers_release(struct node *node, uint16_t partition);
+/* Whether this node may have the last copy of a key that it has yet to hand over. Tombstone GC
+ * waits meanwhile, or the replicas would take that key for deleted. */
+bool leftovers_may_be_last_copies(const struct node *node);
 /* True once, when keys have waited and may all be removed by now. */
 MUST_USE bool leftovers_take(struct node *node);
 
