@@ -138,9 +138,10 @@ static bool leaves_one_serving(const struct map_contents *map, const struct map_
     return false;
 }
 
-/* As a `change_edit`, which also asks the members. */
+/* A `change_waiting_edit`, whose `wanted` is a struct force. */
 static struct cluster_map *edit(struct tool *tool, const struct cluster_map *map,
-                                const struct force *force, struct buffer *problem) {
+                                const void *wanted, struct buffer *problem) {
+    const struct force *force = wanted;
     const struct map_contents *now = cluster_map_contents(map);
     bool may_go_on;
     STEPS(struct map_fate fates[MAP_MEMBERS_MAX]; uint32_t i; bool changes;
@@ -170,21 +171,6 @@ static struct cluster_map *edit(struct tool *tool, const struct cluster_map *map
     return NULL;
 }
 
-static bool force_map(struct tool *tool, struct change_client *client, const struct force *force) {
-    enum change_outcome outcome;
-    STEPS(uint32_t round; struct cluster_map * next; struct buffer problem;) {
-        do {
-            AWAIT(my->next = edit(tool, client->map, force, &my->problem));
-            AWAIT(outcome = change_client_offer(tool, client, my->next, buffer_bytes(&my->problem),
-                                                my->round));
-            cluster_map_destroy(my->next);
-            buffer_deinit(&my->problem);
-            my->round++;
-        } while (outcome == CHANGE_OVERTAKEN);
-    }
-    return outcome == CHANGE_MADE;
-}
-
 /* Takes the time of the acceptance from the patience of --wait. */
 static void accept_named(struct tool *tool, struct change_options *options,
                          const struct named_losses *named) {
@@ -205,7 +191,7 @@ int change_force(struct tool *tool, struct change_options *options, char **names
     int code = EXIT_FAILED;
     STEPS(struct named_losses named; struct force force; bool is_forced;) {
         my->force = (struct force){options, names, count, &my->named};
-        AWAIT(my->is_forced = force_map(tool, client, &my->force));
+        AWAIT(my->is_forced = change_client_edit_waiting(tool, client, edit, &my->force));
         (void)tool_say(tool, "%s",
                        my->is_forced
                            ? "all nodes that stay have agreed, and the map can change again"

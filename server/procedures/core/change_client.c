@@ -119,6 +119,8 @@ bool change_client_read(struct tool *tool, struct change_client *client) {
 
 /* --- changing --------------------------------------------------------------------------------- */
 
+enum change_outcome { CHANGE_FAILED, CHANGE_MADE, CHANGE_OVERTAKEN };
+
 static const char NO_MAJORITY[] =
     "too few nodes can vote on a change, so nothing has changed: start those that are down "
     "(`dunlin cluster status` shows them). A node with a new disk has no vote until the others "
@@ -160,40 +162,48 @@ static enum change_outcome propose(struct tool *tool, struct change_client *clie
     return CHANGE_FAILED;
 }
 
-enum change_outcome change_client_offer(struct tool *tool, struct change_client *client,
-                                        const struct cluster_map *next, struct bytes problem,
-                                        uint32_t round) {
-    if (next == NULL) {
-        take_sentence(client, problem);
-        return problem.size == 0 ? CHANGE_MADE : CHANGE_FAILED;
-    }
+/* `next` and `problem` are what an edit has made of the client's map. */
+static enum change_outcome offer(struct tool *tool, struct change_client *client,
+                                 const struct cluster_map *next, struct bytes problem) {
+    if (next != NULL)
+        return propose(tool, client, next);
+    take_sentence(client, problem);
+    return problem.size == 0 ? CHANGE_MADE : CHANGE_FAILED;
+}
+
+bool change_client_edit_waiting(struct tool *tool, struct change_client *client,
+                                change_waiting_edit *edit, const void *wanted) {
     enum change_outcome outcome;
-    STEPS() {
-        AWAIT(outcome = propose(tool, client, next));
+    STEPS(uint32_t round; struct cluster_map * next; struct buffer problem;) {
+        for (; my->round < EDITS; my->round++) {
+            AWAIT(my->next = edit(tool, client->map, wanted, &my->problem));
+            AWAIT(outcome = offer(tool, client, my->next, buffer_bytes(&my->problem)));
+            cluster_map_destroy(my->next);
+            buffer_deinit(&my->problem);
+            if (outcome != CHANGE_OVERTAKEN)
+                return outcome == CHANGE_MADE;
+            tool_note(tool, "another change came first; this one is made anew after it");
+        }
     }
-    if (outcome != CHANGE_OVERTAKEN)
-        return outcome;
-    tool_note(tool, "another change came first; this one is made anew after it");
-    if (round + 1 < EDITS)
-        return CHANGE_OVERTAKEN;
     say(client, "other changes come first again and again: try again later");
-    return CHANGE_FAILED;
+    return false;
+}
+
+struct plain_edit {
+    change_edit *edit;
+    const void *wanted;
+};
+
+static struct cluster_map *edit_at_once(struct tool *, const struct cluster_map *map,
+                                        const void *wanted, struct buffer *problem) {
+    const struct plain_edit *plain = wanted;
+    return plain->edit(map, plain->wanted, problem);
 }
 
 bool change_client_edit(struct tool *tool, struct change_client *client, change_edit *edit,
                         const void *wanted) {
-    enum change_outcome outcome;
-    STEPS(uint32_t round; struct cluster_map * next; struct buffer problem;) {
-        do {
-            my->next = edit(client->map, wanted, &my->problem);
-            AWAIT(outcome = change_client_offer(tool, client, my->next, buffer_bytes(&my->problem),
-                                                my->round));
-            cluster_map_destroy(my->next);
-            buffer_deinit(&my->problem);
-            my->round++;
-        } while (outcome == CHANGE_OVERTAKEN);
-    }
-    return outcome == CHANGE_MADE;
+    return change_client_edit_waiting(tool, client, edit_at_once,
+                                      &(struct plain_edit){edit, wanted});
 }
 
 /* --- asking members --------------------------------------------------------------------------- */

@@ -29,20 +29,17 @@ struct change_client {
  * and a sentence that is appended says why. */
 typedef struct cluster_map *change_edit(const struct cluster_map *map, const void *wanted,
                                         struct buffer *problem);
-
-enum change_outcome { CHANGE_FAILED, CHANGE_MADE, CHANGE_OVERTAKEN };
+/* The same for an edit that asks the nodes, and so may wait. */
+typedef struct cluster_map *change_waiting_edit(struct tool *tool, const struct cluster_map *map,
+                                                const void *wanted, struct buffer *problem);
 
 /* False when no node gives its map, or only older ones than before. */
 bool change_client_read(struct tool *tool, struct change_client *client);
 /* True when the members have agreed on the edit, or there was nothing to do. */
 bool change_client_edit(struct tool *tool, struct change_client *client, change_edit *edit,
                         const void *wanted);
-/* One round of change_client_edit(), for an edit that must itself ask the nodes. `next` and
- * `problem` are what that edit has made of the client's map. `round` counts from 0, and bounds how
- * often the outcome is CHANGE_OVERTAKEN. */
-enum change_outcome change_client_offer(struct tool *tool, struct change_client *client,
-                                        const struct cluster_map *next, struct bytes problem,
-                                        uint32_t round);
+bool change_client_edit_waiting(struct tool *tool, struct change_client *client,
+                                change_waiting_edit *edit, const void *wanted);
 void change_client_close(struct change_client *client);
 
 /* What this member answers to a command without arguments; null when it does not answer. */
