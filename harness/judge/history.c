@@ -8,6 +8,7 @@
 #include "harness/judge/record/key_promises.h"
 #include "harness/judge/truth/obstacles.h"
 #include "harness/judge/truth/truth_consensus.h"
+#include "harness/judge/truth/truth_meetings.h"
 #include "harness/judge/truth/truth_notes.h"
 #include "harness/judge/truth/truth_reports.h"
 #include "harness/judge/truth/truth_witnesses.h"
@@ -73,6 +74,7 @@ struct history *history_create(const struct scenario *scenario) {
     history->truth.clocks = truth_clocks_create();
     history->truth.maps = truth_maps_create(&scenario->cluster);
     history->truth.reports = truth_reports_create(scenario->cluster.node_count);
+    history->truth.meetings = truth_meetings_create(scenario->cluster.node_count);
     history->truth.witnesses = truth_witnesses_create(scenario->cluster.node_count);
     history->truth.ballots_from = scenario_has_old_program(scenario) ? UINT64_MAX : 0;
     history->truth.consensus = truth_consensus_create(history);
@@ -112,6 +114,7 @@ void history_destroy(struct history *history) {
     truth_clocks_destroy(history->truth.clocks);
     truth_maps_destroy(history->truth.maps);
     memory_release(history->truth.reports);
+    truth_meetings_destroy(history->truth.meetings);
     truth_witnesses_destroy(history->truth.witnesses);
     truth_consensus_destroy(history->truth.consensus);
     free(history->departures);

@@ -8,6 +8,7 @@
 #include "engine/data/node_record.h"
 #include "harness/judge/oracles/oracle_updates.h"
 #include "harness/judge/truth/truth_consensus.h"
+#include "harness/judge/truth/truth_meetings.h"
 
 /* --- entries ---------------------------------------------------------------------------------- */
 
@@ -147,6 +148,8 @@ void claims_entry(struct claims *claims, uint32_t node, struct bytes name, struc
             claims_note_map_record(claims, node, value, sequence);
         if (bytes_equal(entry.key, bytes_of_text(node_record_name(NODE_RECORD_HORIZON))))
             evidence_note_promise_record(claims, node, value, sequence);
+        if (bytes_equal(entry.key, bytes_of_text(node_record_name(NODE_RECORD_DIRECTORIES))))
+            truth_meetings_note_record(claims->history, node, value);
         return;
     }
     if (!find_copy(claims, &entry, &stored))

@@ -43,6 +43,7 @@ struct truth {
     struct truth_maps *maps;
     struct truth_reports *reports;
     struct truth_witnesses *witnesses;
+    struct truth_meetings *meetings;
     struct truth_consensus *consensus; /* null: no key ever takes a ballot */
     /* When the first node went by the cluster version that gives every key ballots (UINT64_MAX:
      * none has yet), and when a node last went by an older one. */

@@ -11,6 +11,7 @@
 #include "engine/base/list.h"
 #include "harness/judge/truth/obstacles.h"
 #include "harness/judge/truth/truth_consensus.h"
+#include "harness/judge/truth/truth_meetings.h"
 #include "harness/judge/truth/truth_reports.h"
 #include "harness/judge/truth/truth_witnesses.h"
 #include "harness/judge/truth/uptime.h"
@@ -109,6 +110,7 @@ static void replace(struct history *history, uint32_t node, bool is_old_copy, ui
     struct disk *disk = disk_of(history, node);
     note_data_lost(history, disk, now);
     truth_witnesses_note_loss(history, node);
+    truth_meetings_note_replacement(history, node, is_old_copy);
     history->truth.disks->replacements++;
     disk->fate.is_replaced = true;
     disk->fate.spares = 0;
@@ -273,6 +275,7 @@ void truth_note_disk_read(struct history *history, uint32_t node) {
     if ((fate->may_lose_silently || disk->is_harmed) && disk->saved_map > disk->lost_map)
         disk->lost_map = disk->saved_map;
     disk->saved_map = 0;
+    truth_meetings_note_doubt(history, node);
     disk->has_gone_back |= fate->may_lose_silently;
     disk->starts_unaware |= fate->may_lose_silently;
     *fate =

@@ -2,6 +2,7 @@
 
 #include "engine/base/min_max.h"
 #include "harness/judge/truth/truth_consensus.h"
+#include "harness/judge/truth/truth_meetings.h"
 #include "harness/judge/truth/truth_notes.h"
 #include "harness/judge/truth/uptime.h"
 
@@ -10,7 +11,6 @@ struct reporter {
     uint64_t disk_able_since; /* The same for its present disk. */
     uint64_t accepted_at;
     uint64_t noted_since; /* As `able_since`, but no loss of power takes this back. */
-    uint64_t compared_at; /* It first compared with all members then, on its present disk. */
 };
 
 struct truth_reports {
@@ -77,30 +77,25 @@ void truth_note_acceptance(struct history *history, uint32_t node, uint64_t now)
     truth_consensus_note_acceptance(history, node, now);
 }
 
-/* The members need time to meet, and to sync what they have learnt. */
-static bool has_settled(uint64_t since, uint64_t at) {
-    return since != 0 && since + duration_of_milliseconds(500).nanoseconds <= at;
-}
-
 void truth_note_unsettled(struct history *history, uint32_t node, uint64_t now) {
-    if (!has_settled(reporter_of(history, node)->able_since, now))
+    if (!truth_meetings_have_settled(reporter_of(history, node)->able_since, now))
         reporter_of(history, node)->able_since = 0;
 }
 
 static bool can_report(const struct history *history, uint32_t node, uint64_t at) {
-    return has_settled(reporter_of(history, node)->able_since, at);
+    return truth_meetings_have_settled(reporter_of(history, node)->able_since, at);
 }
 
 bool truth_note_older_disk(struct history *history, uint32_t node, bool is_volume, uint64_t now) {
     node_set_add(&history->truth.reports->unrepaired, node);
     node_set_remove(&history->truth.reports->blank, node);
     uint64_t gone_at = min_u64(now, truth_data_lost_at(history, node));
-    return is_volume && has_settled(reporter_of(history, node)->noted_since, gone_at);
+    return is_volume &&
+           truth_meetings_have_settled(reporter_of(history, node)->noted_since, gone_at);
 }
 
 void truth_note_compared(struct history *history, uint32_t node, uint64_t now) {
-    if (node_set_has(history->truth.reports->unrepaired, node))
-        reporter_of(history, node)->compared_at = now;
+    truth_meetings_note_all(history, node, now);
     node_set_remove(&history->truth.reports->unrepaired, node);
 }
 
@@ -112,38 +107,41 @@ struct node_set truth_blank(const struct history *history) {
     return history->truth.reports->blank;
 }
 
-/* An empty disk looks like a new one, except to a member that remembers the former. */
-static bool has_witness(const struct history *history, uint64_t since) {
+static bool has_intact_member(const struct history *history, uint64_t since) {
     for (uint32_t node = 0; node < history->truth.reports->count; node++) {
-        uint64_t lost_at = truth_data_lost_at(history, node);
-        uint64_t compared_at = reporter_of(history, node)->compared_at;
-        bool remembers =
-            lost_at == 0 || (lost_at < compared_at && has_settled(compared_at, since) &&
-                             !truth_disk_is_harmed(history, node));
-        if (can_report(history, node, since) && remembers &&
+        if (can_report(history, node, since) && truth_data_lost_at(history, node) == 0 &&
             !node_set_has(history->nodes_removed, node))
             return true;
     }
     return false;
 }
 
+/* An empty disk looks like a new one, except to a member that remembers the former. */
+static bool have_witnesses(const struct history *history, struct node_set nodes, uint64_t since) {
+    for (uint32_t node = 0; node_set_next(nodes, &node); node++) {
+        if (!truth_meetings_recall(history, node, since))
+            return has_intact_member(history, since);
+    }
+    return true;
+}
+
 bool truth_must_report(const struct history *history, struct node_set replicas, uint64_t since) {
-    /* A replica that has lost its cluster's version may take the cluster for a new one. */
-    bool may_found_anew = false;
+    struct node_set look_new = truth_emptied(history, replicas);
     for (uint32_t node = 0; node_set_next(replicas, &node); node++) {
         const struct reporter *reporter = reporter_of(history, node);
-        may_found_anew |= reporter->disk_able_since == 0;
+        /* A replica that has lost its cluster's version may take the cluster for a new one. */
+        if (reporter->disk_able_since == 0)
+            node_set_add(&look_new, node);
         if (!can_report(history, node, since) || reporter->accepted_at >= since ||
             node_set_has(history->truth.destroyed, node))
             return false;
     }
-    return (node_set_is_empty(truth_emptied(history, replicas)) && !may_found_anew) ||
-           has_witness(history, since);
+    return have_witnesses(history, look_new, since);
 }
 
 bool truth_passes_for_new(const struct history *history, struct node_set nodes, uint64_t since) {
-    return !node_set_is_empty(node_set_common(nodes, history->truth.reports->returned)) &&
-           !has_witness(history, since);
+    return !have_witnesses(history, node_set_common(nodes, history->truth.reports->returned),
+                           since);
 }
 
 bool truth_was_reported(const struct history *history, uint64_t since) {

@@ -7,6 +7,7 @@
 #include "harness/judge/oracles/oracle_repair.h"
 #include "harness/judge/oracles/oracle_updates.h"
 #include "harness/judge/truth/truth_consensus.h"
+#include "harness/judge/truth/truth_meetings.h"
 #include "harness/judge/truth/uptime.h"
 #include "harness/run/cluster/survey.h"
 #include "harness/run/watch/run_claims.h"
@@ -150,6 +151,7 @@ static void note_damage(struct run *run, uint32_t host) {
     if (claims == NULL || !injector_has_own_disk(run->injector, host))
         return;
     if (may_be_silent) {
+        truth_meetings_note_doubt(run->history, host);
         claims_damaged(claims, host, (struct bytes){0}, (struct bytes){0}, true);
         truth_consensus_note_silent_loss(run->history, host, world_now(run->world).nanoseconds);
         ledger_review_receipts(run->history->ledger, host);

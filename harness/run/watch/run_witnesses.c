@@ -3,6 +3,7 @@
  * same. */
 #include "engine/data/entry_key.h"
 #include "engine/data/stored_formats.h"
+#include "harness/judge/truth/truth_meetings.h"
 #include "harness/judge/truth/truth_notes.h"
 #include "harness/judge/truth/truth_reports.h"
 #include "harness/judge/truth/truth_witnesses.h"
@@ -14,8 +15,10 @@ static bool has_positions(const struct node *node) {
 }
 
 void run_note_message(struct run *run, uint32_t host, uint32_t sender) {
+    uint64_t now = world_now(run->world).nanoseconds;
+    truth_meetings_note_message(run->history, sender, host, now);
     if (has_positions(run->nodes[host].node))
-        truth_witnesses_note_message(run->history, sender, host, world_now(run->world).nanoseconds);
+        truth_witnesses_note_message(run->history, sender, host, now);
 }
 
 /* A node that has compared with all members has heard all that they remember of it, unless their
