@@ -21,6 +21,7 @@ static struct key_runner runner;
 static struct update_run run;
 static struct buffer update, answers, reply;
 static bool is_old_cluster;
+static uint8_t allowed = ALL;
 static uint64_t value_max = VALUE_MAX;
 
 static int tear_down(void **state) {
@@ -32,6 +33,7 @@ static int tear_down(void **state) {
     runner = (struct key_runner){0};
     run = (struct update_run){0};
     is_old_cluster = false;
+    allowed = ALL;
     value_max = VALUE_MAX;
     return 0;
 }
@@ -47,7 +49,7 @@ static void add_call(const char *const *texts) {
     for (; texts[count] != NULL; count++)
         words[count] = bytes_of_text(texts[count]);
     struct buffer call = {0};
-    key_runner_encode_call(ALL, 1, (struct words){words, count}, &call);
+    key_runner_encode_call(allowed, 1, (struct words){words, count}, &call);
     update_encode_step(&(struct update_step){.verb = STEP_CALL,
                                              .flags = STEP_MAY_WRITE,
                                              .value = buffer_bytes(&call)},
@@ -553,6 +555,16 @@ static void commands_answer_alike_alone_and_together_and_with_an_index(void **st
     }
 }
 
+static void a_transaction_does_not_run_without_a_command_that_the_cluster_lacks(void **state) {
+    (void)state;
+    allowed = CALL_MAY_READ | CALL_MAY_WRITE;
+    begin_update();
+    add_call(WORDS("HINCRBY", "k", "field", "1"));
+    add_call(WORDS("SET", "k", "value"));
+    assert_int_equal(run_update(UINT64_MAX), 0);
+    assert_false(update_run_has_changed(&run) || run.state.exists);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_teardown(a_script_that_would_not_end_is_stopped_and_writes_nothing,
@@ -591,6 +603,7 @@ int main(void) {
         cmocka_unit_test_teardown(a_damaged_index_gets_an_answer, tear_down),
         cmocka_unit_test_teardown(commands_answer_alike_alone_and_together_and_with_an_index,
                                   tear_down),
+        cmocka_unit_test_teardown(a_transaction_does_not_run_without_a_command_that_the_cluster_lacks, tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

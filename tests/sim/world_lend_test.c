@@ -102,11 +102,30 @@ static void each_change_of_a_disk_changes_its_stamp(void **state) {
     world_destroy(world);
 }
 
+static struct simulated_file *file_of(struct world *world) {
+    return world->hosts[0]->disk.directory.first->current;
+}
+
+static void a_bad_sector_is_as_bad_for_the_borrower(void **state) {
+    (void)state;
+    enum { SECTOR = 512 };
+    struct world *lender = world_of_one_host(), *borrower = world_of_one_host();
+    put(lender, TABLE, "old");
+    file_of(lender)->bad_at = SECTOR;
+    file_of(lender)->bad_bytes = SECTOR;
+    world_lend_disk(borrower, 0, lender, 0, LEND_ALL);
+    assert_int_equal(file_of(borrower)->bad_at, SECTOR);
+    assert_int_equal(file_of(borrower)->bad_bytes, SECTOR);
+    world_destroy(borrower);
+    world_destroy(lender);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_borrower_writes_to_blocks_of_its_own),
         cmocka_unit_test(only_logs_end_a_block_behind_what_was_written),
         cmocka_unit_test(each_change_of_a_disk_changes_its_stamp),
+        cmocka_unit_test(a_bad_sector_is_as_bad_for_the_borrower),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

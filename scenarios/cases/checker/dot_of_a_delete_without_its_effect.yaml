@@ -3,6 +3,7 @@
 # it.
 # proof: harness/judge/ledger/ledger_losses.c
 # - && !holds_deleted(ledger, copy, change)
+# unit test: claims_test
 name: dot_of_a_delete_without_its_effect
 seed_offset: 849502
 cluster:

@@ -3,6 +3,7 @@
 # proof: harness/judge/claims/claims_copies.c
 # - next == NULL && !node_set_has(
 # + false && !node_set_has(
+# unit test: claims_test
 name: handed_over_key_is_no_copy
 seed_offset: 304752
 duration: 9425773488ns

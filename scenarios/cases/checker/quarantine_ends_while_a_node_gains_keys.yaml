@@ -3,6 +3,7 @@
 # proof: harness/judge/claims/claims_sync.c
 # - if (partition < claims->ledger->partition_count &&
 # + if (evidence_roles(claims, node, partition, &roles) &&
+# unit test: claims_test
 name: quarantine_ends_while_a_node_gains_keys
 seed_offset: 408682
 duration: 917077065ns

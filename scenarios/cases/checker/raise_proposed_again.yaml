@@ -2,6 +2,7 @@
 # was called premature.
 # proof: harness/judge/claims/decisions_map.c
 # - && version > decisions->version
+# unit test: claims_test
 name: raise_proposed_again
 duration: 1654400us
 converge_within: 209400ms

@@ -3,7 +3,7 @@
 # proof: harness/judge/ledger/ledger_losses.c
 # - keeps_dot ? was->copy_sequence :
 name: tombstone_outlives_its_effect
-seed_offset: 519716
+seed_offset: 520254
 duration: 480ms
 converge_within: 209400ms
 cluster:

@@ -2,6 +2,7 @@
 # proof: engine/cluster/map/cluster_map_change.c
 # - draft->partitions[i].since = draft->version; map_draft_settle(draft, false);
 # + continue; map_draft_settle(draft, false);
+# unit test: cluster_map_keyspaces_test
 name: version_rises_during_a_move
 duration: 1476ms
 cluster:

@@ -3,6 +3,7 @@
 # proof: engine/redis/key_command.c
 # - call->runner->notes.lacked != 0 &&
 # + false &&
+# unit test: key_runner_test
 name: transaction_learns_of_an_old_cluster
 seed_offset: 567718
 cluster:

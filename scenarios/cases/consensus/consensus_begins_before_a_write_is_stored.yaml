@@ -4,23 +4,20 @@
 # - !request->round.quorum.keyspace->config.linearizable || node->map <= 1
 # + true
 name: consensus_begins_before_a_write_is_stored
-duration: 3s
+duration: 4s
 cluster:
   nodes: 4
   partitions: 1
-  request_timeout: 1s
+  request_timeout: 4s
+  hedge_after: 0
   gossip_interval: 100ms
-  anti_entropy_interval: 500ms
   keyspace: {n: 3, r: 2, w: 2, dw: 2, sloppy: false, strict: true, atomicity: best_effort}
-network: {link: {latency: {low: 1ms}}}
-clients:
-  - {name: c, count: 3, key_prefix: k, keys: 1}
+network: {link: {latency: 1ms, messages: [{kinds: put, latency: 1500ms}]}}
+clients: [{name: c, count: 3, keys: 1}]
 operations:
-  - {at: 500ms, client: c1, node: n1, set: k0}
-  - {at: 1600ms, client: c2, node: n1, remove: k0}
-  - {at: 1620ms, client: c3, node: n3, incr: k0}
-  - {at: 2800ms, client: c1, node: n2, get: k0}
-faults:
-  - {at: 1s, kind: keyspaces, cluster: {keyspace: {linearizable: true}}}
-  - {at: 1599ms, kind: link, from: n1, to: n3, for: 10ms, link: {latency: {low: 60ms}}}
-expect: {activity: off, marks: [write_forwarded, update_forwarded, proposal_chosen]}
+  - {at: 500ms, client: c1, node: n3, set: k0}
+  - {at: 900ms, client: c2, node: n1, remove: k0}
+  - {at: 2200ms, client: c3, node: n3, expire: k0, ttl: 1h}
+  - {at: 3990ms, client: c1, node: n2, get: k0}
+faults: [{at: 1s, kind: keyspaces, cluster: {keyspace: {linearizable: true}}}]
+expect: {activity: off, marks: [write_forwarded, proposal_chosen]}

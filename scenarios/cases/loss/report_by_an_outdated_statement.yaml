@@ -3,6 +3,7 @@
 # proof: engine/node/replica/loss/incomplete.c
 # - next.hopeless & (reported | ~view->withheld);
 # + next.hopeless | (reported & 0);
+# unit test: incomplete_test
 name: report_by_an_outdated_statement
 seed_offset: 5100600
 duration: 17290ms

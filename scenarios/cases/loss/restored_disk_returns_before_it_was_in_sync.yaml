@@ -4,6 +4,7 @@
 # proof: engine/node/replica/loss/incomplete.c
 # - if (is_news && record->id != incomplete->directories.own)
 # + if (is_news && record->id != incomplete->directories.own && !incomplete->is_restored)
+# unit test: incomplete_test
 name: restored_disk_returns_before_it_was_in_sync
 duration: 9s
 cluster:

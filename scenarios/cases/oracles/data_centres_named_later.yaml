@@ -3,6 +3,7 @@
 # proof: harness/judge/oracles/oracle_placement.c
 # - as_placed(history, cluster,
 # + as_placed(history, &history->scenario->cluster,
+# unit test: oracle_placement_test
 name: data_centres_named_later
 duration: 1s
 converge_within: 3m

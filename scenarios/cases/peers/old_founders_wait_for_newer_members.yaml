@@ -4,7 +4,6 @@
 # - !has_refused && must_dial_often(node, peer->member)
 # + !has_refused && must_dial_often(node, peer->member) && false
 name: old_founders_wait_for_newer_members
-seed_offset: 4
 duration: 31s
 cluster:
   nodes: 5
@@ -24,5 +23,6 @@ faults:
   - {at: 1500ms, kind: join, nodes: n4}
   - {at: 1600ms, kind: join, nodes: n5}
   - {at: 11900ms, kind: crash, nodes: n3, for: 18s}
-  - {at: 12s, kind: disk_rollback, nodes: n1 n2, for: 16s}
+  - {at: 12s, kind: crash, nodes: n1 n2, for: 16s}  # so that each dial is refused at once
+  - {at: 27999ms, kind: disk_rollback, nodes: n1 n2, for: 1ms}
 expect: {activity: off, margins: checked, marks: [rollback_noticed]}

@@ -24,6 +24,7 @@ operations:
 faults:
   - {at: 800ms, for: 5s, kind: crash, nodes: n4}
   - {at: 1s, kind: keyspaces, cluster: {keyspace: {linearizable: true}}}
-  - {at: 3s, kind: clock_step, nodes: "n1 n3", by: 30h}
+  - {at: 3s, kind: clock_step, nodes: all, by: 30h}
+  - {at: 5s, kind: clock_step, nodes: n1 n2 n4 n5, by: -30h}
   - {at: 4s, for: 8s, when: {mark: update_applied}, kind: partition, groups: [n3, n1 n2 n4 n5]}
 expect: {activity: off, marks: [changeover_awaits_member]}

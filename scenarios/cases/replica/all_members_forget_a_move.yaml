@@ -3,6 +3,7 @@
 # proof: engine/node/replica/duty.c
 # - && !node->replica->loss.incomplete.doubts_map
 # +
+# unit test: only_copy_test
 name: all_members_forget_a_move
 seed_offset: 844396
 duration: 3263100us

@@ -4,11 +4,11 @@
 # - has_only_successor(local, dot)
 # + false
 name: release_takes_the_next_lock
-duration: 8s
-seed_offset: 2
-cluster: {keyspace: {dw: 0}}
+duration: 3s
+cluster: {node_settings: [{nodes: all, old_program: true}]}
+network: {link: {latency: 100us..3ms}}
 clients:
-  - {name: worker, application: lock, ttl: 2s, hold: 200ms, count: 5, think_time: 1ms..5ms,
+  - {name: worker, application: lock, ttl: 2s, hold: 20ms, count: 8, think_time: 1ms..2ms,
      start: 1s, key_prefix: "lock:", keys: 1}
 expect:
   figures: [{figure: locks_held_twice, at_most: 0}]

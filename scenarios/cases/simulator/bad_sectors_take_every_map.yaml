@@ -3,6 +3,7 @@
 # proof: sim/world_lend.c
 # - file->bad_bytes = entry->current->bad_bytes;
 # + file->bad_bytes = 0;
+# unit test: world_lend_test
 name: bad_sectors_take_every_map
 seed_offset: 844404
 duration: 10103ms

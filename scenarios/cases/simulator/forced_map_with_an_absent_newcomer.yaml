@@ -6,22 +6,10 @@
 # + ;
 name: forced_map_with_an_absent_newcomer
 duration: 1s
-converge_within: 3m
-cluster:
-  nodes: 4
-  founders: 3
-  partitions: 4
-  store: {sync: always, log_segment: 16KiB}
-  keyspace: {dw: 0}
-disk: {sync_latency: {low: 5ms}}
-clients:
-  - {name: a, count: 1}
-operations:
-  - {at: 200ms, client: a1, node: n1, put: k1}
+converge_within: 16500ms  # the command that adds n4 waits 15 s for its answer
+cluster: {nodes: 4, founders: 3, partitions: 4}
+disk: {sync_latency: 5ms}
 faults:
   - {at: 300ms, kind: join, nodes: n4}
-  - when: {mark: map_learnt, occurrence: 5, delay: 400us}
-    kind: disk_wipe
-    nodes: "n1 n2"
-    for: 100ms
+  - {when: {mark: map_learnt, occurrence: 5}, kind: disk_wipe, nodes: n1 n2, for: 100ms}
 expect: {activity: off, marks: [paxos_forced_map_sent]}

@@ -3,6 +3,7 @@
 # proof: engine/store/log/log_writer.c
 # - log->sync_waited.nanoseconds + took;
 # + took;
+# unit test: log_writer_test
 name: full_write_cache_is_no_slow_sync
 seed_offset: 3375
 duration: 8s

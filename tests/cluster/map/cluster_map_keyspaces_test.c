@@ -262,6 +262,20 @@ static void former_settings_return_as_far_as_they_still_fit(void **state) {
     cluster_map_destroy(map);
 }
 
+static void a_move_begins_anew_when_a_version_brings_other_promises(void **state) {
+    (void)state;
+    struct map_change removal = {.kind = MAP_REMOVE, .name = bytes_of_text("n1")};
+    struct cluster_map *map = changed(at_version(sample_map(5), PROTOCOL_DEFAULTS - 1), removal);
+    assert_true(sample_moving(map) > 0);
+    struct cluster_map *raised = cluster_map_upgrade(map, PROTOCOL_DEFAULTS, NULL, 0, &(struct buffer){0});
+    const struct map_contents *contents = cluster_map_contents(raised);
+    assert_int_equal(sample_moving(raised), contents->partition_count);
+    for (uint32_t i = 0; i < contents->partition_count; i++)
+        assert_int_equal(contents->partitions[i].since, contents->version);
+    cluster_map_destroy(raised);
+    cluster_map_destroy(map);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(other_promises_come_only_when_all_partitions_have_gone_through_the_phases),
@@ -277,6 +291,7 @@ int main(void) {
         cmocka_unit_test(a_move_changes_the_mode_whenever_a_key_gets_a_keyspace_of_the_other),
         cmocka_unit_test(an_old_version_ends_a_change_of_mode_but_begins_none),
         cmocka_unit_test(former_settings_return_as_far_as_they_still_fit),
+        cmocka_unit_test(a_move_begins_anew_when_a_version_brings_other_promises),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

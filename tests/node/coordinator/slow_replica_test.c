@@ -219,6 +219,27 @@ static void a_read_asks_all_owners_when_its_hedge_is_silent_too(void **state) {
     small_cluster_destroy(cluster);
 }
 
+/* The owner's term is always about to end, as when several owners return one after the other. */
+static void an_update_waits_for_handovers_that_take_most_of_its_timeout(void **state) {
+    (void)state;
+    enum { NOTICES = 56, NOTICES_PER_TIMEOUT = 64 };
+    struct small_cluster *cluster = small_cluster_running(3, 3, 2, 2, false);
+    uint32_t asked = small_cluster_owner(cluster, "k", 2);
+    struct node *node = small_cluster_node(cluster, asked);
+    uint32_t owner = member_at(cluster, asked, small_cluster_owner(cluster, "k", 0));
+    struct duration pause = {node->config.request_timeout.nanoseconds / NOTICES_PER_TIMEOUT};
+    struct slowness *slowness = &node->coordinator->members[owner].slowness;
+    for (uint32_t i = 0; i < NOTICES; i++) {
+        slowness->is_slow = true;
+        slowness->until = instant_after(node->now, (struct duration){3 * pause.nanoseconds});
+        if (i == 0)
+            small_cluster_send(cluster, asked, "INCR", "k", NULL);
+        small_cluster_run(cluster, pause);
+    }
+    assert_string_equal(small_cluster_reply(cluster, asked), ":1");
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_strict_read_asks_a_spared_owner_that_no_fallback_replaces),
@@ -231,6 +252,7 @@ int main(void) {
         cmocka_unit_test(a_write_leaves_owners_that_hear_no_other_at_half_of_its_timeout),
         cmocka_unit_test(a_write_asks_the_next_fallback_when_the_first_is_silent_too),
         cmocka_unit_test(a_read_asks_all_owners_when_its_hedge_is_silent_too),
+        cmocka_unit_test(an_update_waits_for_handovers_that_take_most_of_its_timeout),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -216,6 +216,45 @@ static void a_member_keeps_a_bounded_number_of_records(void **state) {
     incomplete_deinit(&incomplete);
 }
 
+static void a_new_report_can_wait_but_one_that_was_made_stays(void **state) {
+    (void)state;
+    struct buffer bytes = {0};
+    struct statement damaged = statement_of_peer(true, &bytes);
+    struct incomplete_ranges incomplete = incomplete_of(SELF, true);
+    struct partition_view view = {.keyspaces = {{{{3, 2}}, .is_replica = true}},
+                                  .peers = {[1] = &damaged},
+                                  .withheld = 1,
+                                  .is_compared = true};
+    (void)incomplete_review(&incomplete, &view);
+    assert_int_equal(incomplete.reported, 0);
+    view.withheld = 0;
+    (void)incomplete_review(&incomplete, &view);
+    assert_int_equal(incomplete.reported, 1);
+    view.withheld = 1;
+    (void)incomplete_review(&incomplete, &view);
+    assert_int_equal(incomplete.reported, 1);
+    incomplete_deinit(&incomplete);
+    buffer_deinit(&bytes);
+}
+
+static void a_restored_directory_lacks_what_a_later_one_has_written(void **state) {
+    (void)state;
+    struct incomplete_ranges restored = incomplete_of(SELF, false), peer = incomplete_of(PEER, false);
+    struct directory_record later = {.member = SELF, .id = DIRECTORY + 2, .generation = 1};
+    struct buffer bytes = {0};
+    struct statement told = {.member = PEER};
+    incomplete_begin_restored(&restored, DIRECTORY + 1);
+    assert_int_equal(restored.of[0].open[INCOMPLETE_OF_DIRECTORY], 0);
+    assert_true(directories_merge(&peer.directories, &later));
+    statement_encode(&peer, (struct own_damage){0}, 0, true, &bytes);
+    assert_true(statement_decode(buffer_bytes(&bytes), &told));
+    assert_true(incomplete_hear(&restored, &told, 0));
+    assert_int_equal(restored.of[0].open[INCOMPLETE_OF_DIRECTORY], 1);
+    incomplete_deinit(&restored);
+    incomplete_deinit(&peer);
+    buffer_deinit(&bytes);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_incomplete_range_closes_only_by_its_quorum_or_by_the_operator),
@@ -227,6 +266,8 @@ int main(void) {
         cmocka_unit_test(records_of_a_removed_member_void_no_session),
         cmocka_unit_test(a_statement_that_ends_within_a_field_is_refused),
         cmocka_unit_test(a_member_keeps_a_bounded_number_of_records),
+        cmocka_unit_test(a_new_report_can_wait_but_one_that_was_made_stays),
+        cmocka_unit_test(a_restored_directory_lacks_what_a_later_one_has_written),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -2,6 +2,8 @@
  * gives it up: no hint, move or new replica makes it absent or older. */
 #include "engine/cluster/map/cluster_map_change.h"
 #include "engine/data/entry_key.h"
+#include "engine/node/replica/duty.h"
+#include "engine/node/replica/loss/map_doubt.h"
 #include "engine/node/replica/replica.h"
 #include "engine/node/shape/shape.h"
 #include "tests/node/support/whole/small_cluster.h"
@@ -263,6 +265,17 @@ static void a_late_hint_for_a_lost_key_waits_until_that_is_given_up(void **state
     small_cluster_destroy(cluster);
 }
 
+/* By the map that is lost, its copy may be the last one. */
+static void a_node_that_doubts_its_map_may_drop_no_key(void **state) {
+    (void)state;
+    struct small_cluster *cluster = small_cluster_running(3, 2, 1, 2, false);
+    struct node *node = small_cluster_node(cluster, 0);
+    assert_int_equal(replica_obstacle(node, DUTY_DROP, 0, NULL), OBSTACLE_NONE);
+    map_doubt_set(node, true);
+    assert_int_equal(replica_obstacle(node, DUTY_DROP, 0, NULL), OBSTACLE_DOUBTED_MAP);
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_higher_n_waits_until_lost_keys_are_given_up),
@@ -271,6 +284,7 @@ int main(void) {
         cmocka_unit_test(a_client_can_write_a_lost_key_while_the_move_waits),
         cmocka_unit_test(gc_and_expiry_remove_what_they_passed_over_once_it_is_given_up),
         cmocka_unit_test(a_late_hint_for_a_lost_key_waits_until_that_is_given_up),
+        cmocka_unit_test(a_node_that_doubts_its_map_may_drop_no_key),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -3,6 +3,7 @@
 # proof: harness/judge/truth/truth_copies.c
 # - {.span = {since, UINT64_MAX}}
 # + {.span = {since | UINT64_MAX, UINT64_MAX}}
+# unit test: truth_test
 name: backup_between_loss_and_overwrite
 duration: 1106800us
 converge_within: 180s

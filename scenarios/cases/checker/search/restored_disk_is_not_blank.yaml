@@ -3,6 +3,7 @@
 # proof: harness/judge/truth/truth_reports.c
 # - accepted_at = now; node_set_remove(&history->truth.reports->blank, node);
 # + accepted_at = now;
+# unit test: truth_test
 name: restored_disk_is_not_blank
 duration: 893ms
 converge_within: 16m

@@ -3,6 +3,7 @@
 # proof: engine/node/coordinator/update_route.c
 # - request->began, timeout)
 # + request->began, (struct duration){timeout.nanoseconds * 3 / 4})
+# unit test: slow_replica_test
 name: two_handovers_in_a_row
 duration: 6s
 seed_offset: 359482

@@ -7,6 +7,7 @@
 #include "engine/data/entry_key.h"
 #include "engine/data/merkle.h"
 #include "engine/data/node_record.h"
+#include "harness/judge/claims/decisions.h"
 #include "harness/judge/record/written_value.h"
 #include "harness/judge/truth/truth_notes.h"
 #include "tests/harness/support/recorded_history.h"
@@ -268,6 +269,25 @@ static void a_quarantine_ends_only_when_the_repair_is_synced(void **state) {
     holds_so_far();
     claims_healed(bench.claims, N1, (struct bytes){0}, (struct bytes){0});
     is_refuted(ORACLE_IN_SYNC, "but it has not synced the repair");
+}
+
+static void a_quarantine_waits_for_no_comparison_of_keys_that_the_node_has_gained(void **state) {
+    (void)state;
+    hold(N1, 1);
+    damage(N1);
+    hold(N1, 1);
+    compare(N1, N2);
+    compare(N1, N3);
+    place(MOVING_NOT, 06, 06);
+    claims_in_sync(bench.claims, N1, 0);
+    sync_all(N1);
+    place(MOVING_NOT, 07, 07);
+    store(N1, AS_DATA, 2, false);
+    compare(N1, N2);
+    compare(N1, N3);
+    claims_in_sync(bench.claims, N1, 0);
+    claims_healed(bench.claims, N1, (struct bytes){0}, (struct bytes){0});
+    holds_so_far();
 }
 
 static void damage_excuses_a_copy_only_until_it_is_stored_again(void **state) {
@@ -746,6 +766,55 @@ static void copies_on_a_node_are_lost_from_the_map_that_gives_it_up(void **state
     buffer_deinit(&problem);
 }
 
+static void only_a_replica_goes_on_knowing_a_key_that_it_has_removed(void **state) {
+    (void)state;
+    const struct history *history = bench.recorded.history;
+    struct cluster_map *map = adopt(NULL, founders_map());
+    struct node_set replicas = truth_replicas(history, 0).was;
+    for (uint32_t node = 0; node < NODES; node++)
+        store(node, AS_DATA, 1, true);
+    bench.recorded.scenario->expect.modes[ORACLE_WATERMARK] = ORACLE_OFF;
+    for (uint32_t node = 0; node < NODES; node++)
+        erase(node, AS_DATA);
+    const struct ledger_key *key = &history->ledger->keys[0];
+    assert_int_equal(key->collected.count, node_set_count(replicas));
+    for (uint32_t i = 0; i < key->collected.count; i++)
+        assert_true(node_set_has(replicas, key->collected.items[i].node));
+    cluster_map_destroy(map);
+}
+
+/* The object that results if the node applies this client's write to bench.object. */
+static void apply(uint32_t node, const struct version_vector *context, struct object_write write) {
+    struct buffer encoded = {0};
+    struct entry_key entry = entry_for(AS_DATA);
+    write.at.value = 10 * write.counter;
+    assert_int_equal(object_write(&bench.object, ACTOR, context, &write, &(struct dot){0}), OBJECT_OK);
+    object_encode(&bench.object, &encoded);
+    give(node, &entry, buffer_bytes(&encoded));
+    buffer_deinit(&encoded);
+}
+
+static void a_copy_with_the_dot_of_a_delete_but_its_value_has_lost_the_delete(void **state) {
+    (void)state;
+    struct history *history = bench.recorded.history;
+    struct buffer value = {0};
+    uint32_t first = hold_written(N1, 1);
+    struct version_vector seen = bench.object.vector;
+    uint32_t delete = recorded_write(&bench.recorded, (struct write_request){.copies = 2, .deletes = true}, &first, 1, 2, 2, WRITE_IN_DOUBT);
+    apply(N1, &seen, (struct object_write){.counter = 2, .tombstone = true});
+
+    /* After a loss of power, the node has the value again, beside a write with a later dot. */
+    truth_note_power_loss(history, N1, false, ++bench.now);
+    claims_begin_reading(bench.claims, N1);
+    written_value_encode(first, 0, WRITTEN_VALUE_MIN, &value);
+    object_clear(&bench.object);
+    apply(N1, NULL, (struct object_write){.counter = 1, .value = buffer_bytes(&value)});
+    apply(N1, &(struct version_vector){0}, (struct object_write){.counter = 3, .value = bytes_of_text("value")});
+    claims_end_reading(bench.claims, N1);
+    assert_true(truth_has_lost_copy(history, delete));
+    buffer_deinit(&value);
+}
+
 static void save_promise(uint32_t node, struct ballot promised) {
     struct buffer body = {0};
     buffer_put_u8(&body, 1);
@@ -779,6 +848,23 @@ static void a_map_is_synced_before_it_is_told(void **state) {
 }
 
 #define CLAIM(test) cmocka_unit_test_setup_teardown(test, begin, end)
+
+static void a_version_that_the_cluster_uses_may_be_proposed_without_links(void **state) {
+    (void)state;
+    struct decider deciders[NODES] = {0};
+    struct decisions decisions = {.history = bench.recorded.history, .claims = bench.claims, .version = PROTOCOL_DIRECTORIES, .nodes = deciders};
+    struct cluster_map *map = founders_map();
+    struct cluster_map *raised = cluster_map_upgrade(map, PROTOCOL_DIRECTORIES, NULL, 0, &(struct buffer){0});
+    decisions_check_proposal(&decisions, N1, cluster_map_bytes(map), cluster_map_bytes(raised), 0);
+    holds_so_far();
+    decisions.version--;
+    decisions_check_proposal(&decisions, N1, cluster_map_bytes(map), cluster_map_bytes(raised), 0);
+    is_refuted(ORACLE_MAP_CHANGES, "is not linked with it");
+    cluster_map_destroy(deciders[N1].present);
+    cluster_map_destroy(deciders[N1].proposed);
+    cluster_map_destroy(raised);
+    cluster_map_destroy(map);
+}
 
 int main(void) {
     const struct CMUnitTest tests[] = {
@@ -826,6 +912,10 @@ int main(void) {
         CLAIM(copies_on_a_node_are_lost_from_the_map_that_gives_it_up),
         CLAIM(a_vote_is_synced_before_it_is_sent),
         CLAIM(a_map_is_synced_before_it_is_told),
+        CLAIM(a_quarantine_waits_for_no_comparison_of_keys_that_the_node_has_gained),
+        CLAIM(only_a_replica_goes_on_knowing_a_key_that_it_has_removed),
+        CLAIM(a_copy_with_the_dot_of_a_delete_but_its_value_has_lost_the_delete),
+        CLAIM(a_version_that_the_cluster_uses_may_be_proposed_without_links),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

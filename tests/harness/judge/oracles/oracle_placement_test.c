@@ -92,11 +92,29 @@ static void copies_beyond_the_named_ones_go_to_different_data_centres(void **sta
     recorded_end(&recorded);
 }
 
+static void a_plain_n_goes_by_the_data_centres_that_are_named_now(void **state) {
+    (void)state;
+    static const uint16_t IN_THE_WEST[] = {3, 4, 6};
+    struct recorded founded, changed;
+    recorded_begin(&founded, SEVEN "  keyspace: {n: 3}\n");
+    recorded_begin(&changed, SEVEN "  keyspace: {n: 3}\n"
+                                   "  keyspaces: [{prefix: x, n: {west: 3}}]\n");
+    oracle_check_placement(founded.history, 0, IN_THE_WEST, COPIES, &changed.scenario->cluster,
+                           (struct instant){0});
+    assert_oracle_silent(&founded);
+    oracle_check_placement(founded.history, 0, IN_THE_WEST, COPIES, &founded.scenario->cluster,
+                           (struct instant){0});
+    assert_oracle_speaks(&founded, ORACLE_PLACEMENT);
+    recorded_end(&changed);
+    recorded_end(&founded);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(copies_lie_as_far_apart_as_they_can),
         cmocka_unit_test(each_data_centre_has_the_copies_that_the_keyspace_names),
         cmocka_unit_test(copies_beyond_the_named_ones_go_to_different_data_centres),
+        cmocka_unit_test(a_plain_n_goes_by_the_data_centres_that_are_named_now),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

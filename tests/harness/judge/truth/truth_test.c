@@ -1,5 +1,6 @@
 /* What disks have lost excuses exactly what the documents say: the writes that lay on them, the
  * reads that relied on them, and what contexts of that time take away. */
+#include "harness/judge/truth/truth_reports.h"
 #include "tests/harness/support/recorded_history.h"
 
 #include <setjmp.h>
@@ -285,6 +286,29 @@ static void a_write_below_the_floor_takes_along_only_what_it_had_seen(void **sta
     }
 }
 
+static void a_write_that_was_gone_for_a_while_is_excused_for_that_time(void **state) {
+    (void)state;
+    struct recorded recorded;
+    uint32_t id = write_once(&recorded, 0);
+    recorded_lose(&recorded, id, 1, LOSS_REPLACED, 30, false);
+    recorded_lose(&recorded, id, 2, LOSS_REPLACED, 30, true);
+    recorded.history->writes[id].gone.until = milliseconds(70).nanoseconds;
+    assert_true(history_was_excused_since(recorded.history, id, milliseconds(60).nanoseconds));
+    assert_false(history_was_excused_since(recorded.history, id, milliseconds(80).nanoseconds));
+    recorded_end(&recorded);
+}
+
+static void a_backup_without_a_witness_is_no_blank_disk(void **state) {
+    (void)state;
+    struct recorded recorded;
+    recorded_begin(&recorded, OWNED);
+    recorded.history->nodes_opened = node_set_first(3);
+    truth_note_restore(recorded.history, 1, 0, milliseconds(30).nanoseconds);
+    truth_note_wipe(recorded.history, 2, milliseconds(40).nanoseconds);
+    assert_true(node_set_equal(truth_blank(recorded.history), node_set_of(2)));
+    recorded_end(&recorded);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_strict_read_may_miss_what_one_of_two_owners_has_lost),
@@ -302,6 +326,8 @@ int main(void) {
         cmocka_unit_test(a_context_excuses_no_write_that_nothing_had_taken_the_place_of),
         cmocka_unit_test(an_old_floor_passes_to_empty_nodes_and_ends_with_an_intact_member),
         cmocka_unit_test(a_write_below_the_floor_takes_along_only_what_it_had_seen),
+        cmocka_unit_test(a_write_that_was_gone_for_a_while_is_excused_for_that_time),
+        cmocka_unit_test(a_backup_without_a_witness_is_no_blank_disk),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
