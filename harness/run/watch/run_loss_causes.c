@@ -242,9 +242,6 @@ void run_watch_losses(struct run *run) {
         run->history->given.count <= 1 && run_following_claims(run) != NULL)
         check_reported(run, &look);
     watch->blank = (struct node_set){0};
-    /* If all members have begun anew, they learn of their loss only when an old disk returns. */
-    for (uint32_t i = 0; truth_may_have_begun_anew(run->history) && i < watch->together.count; i++)
-        is_whole &= !node_set_includes(watch->together.items[i], look.members);
     if (!is_whole)
         return;
     for (uint32_t i = 0; i < watch->together.count; i++)

@@ -1,8 +1,8 @@
 # All nodes run without their volumes. A report has its cause when one of those returns.
 # The nodes run release 0.9, which founds a cluster on empty disks.
 # proof: harness/run/watch/run_loss_causes.c
-# - !node_set_includes(watch->together.items[i], look.members)
-# + true
+# - if (node_set_meets(lacked, run->losses->returned) &&
+# + if (false &&
 name: volume_tells_an_emptied_cluster
 duration: 1200ms
 converge_within: 6m
