@@ -603,7 +603,8 @@ int main(void) {
         cmocka_unit_test_teardown(a_damaged_index_gets_an_answer, tear_down),
         cmocka_unit_test_teardown(commands_answer_alike_alone_and_together_and_with_an_index,
                                   tear_down),
-        cmocka_unit_test_teardown(a_transaction_does_not_run_without_a_command_that_the_cluster_lacks, tear_down),
+        cmocka_unit_test_teardown(
+            a_transaction_does_not_run_without_a_command_that_the_cluster_lacks, tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

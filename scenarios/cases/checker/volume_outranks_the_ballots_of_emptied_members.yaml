@@ -3,6 +3,7 @@
 # proof: harness/judge/claims/claims_watermark.c
 # - timestamp_later(claims->most_promised, claims->most_minted);
 # + claims->most_promised;
+# unit test: claims_test
 name: volume_outranks_the_ballots_of_emptied_members
 duration: 511ms
 converge_within: 8m

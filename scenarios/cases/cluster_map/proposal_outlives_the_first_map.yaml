@@ -4,7 +4,12 @@
 # - shape->is_abandoned = shape->is_awaited;
 name: proposal_outlives_the_first_map
 duration: 4s
-cluster: {nodes: 4, partitions: 16, vnodes: 4, placement: ring, node_settings: [{nodes: all, old_program: true}]}
+cluster:
+  nodes: 4
+  partitions: 16
+  vnodes: 4
+  placement: ring
+  node_settings: [{nodes: all, old_program: true}]  # an empty node of 0.9 takes proposals
 faults:
   - {at: 500ms, kind: settings, nodes: "n1 n2 n3", for: 10ms, cluster: {placement: balanced}}
   - {at: 900ms, kind: stop, nodes: n4, for: 1200ms}

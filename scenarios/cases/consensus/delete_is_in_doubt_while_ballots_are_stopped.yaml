@@ -4,40 +4,22 @@
 # - (!config->linearizable && stops_majority
 # + (false && stops_majority
 name: delete_is_in_doubt_while_ballots_are_stopped
-seed_offset: 5100209
-duration: 14902ms
-converge_within: 120s
+duration: 6s
 cluster:
-  keyspace:
-    n: {us: 3, eu: 2}
-    sloppy: false
-    r: local
-    w: local
-  partitions: 8
+  keyspace: {n: {us: 3, eu: 2}, sloppy: false, r: local, w: local}
+  partitions: 1
   request_timeout: 300ms
   gossip_interval: 100ms
   suspect_after: 200ms
   dead_after: 200ms
-  handoff_interval: 500ms
-  anti_entropy_interval: 4716ms
-  restart_after_halt: 200ms
-  nodes: 8
-  founders: 7
-  node_settings:
-  - {nodes: n1..n3 n8, datacentre: us}
-  - {nodes: n4..n6, datacentre: eu}
-  - {nodes: n7, datacentre: arbiter}
-  keyspaces:
-  - {name: locks, prefix: "lock:", linearizable: true, n: {us: 2, eu: 2, arbiter: 1}}
-  - {name: regional, prefix: "other:", n: {eu: 2}}
-network: {datacentres: [{from: us, to: eu, link: {latency: {low: 2ms, high: 3ms}}}]}
+  nodes: 5
+  node_settings: [{nodes: n1..n3, datacentre: us}, {nodes: n4 n5, datacentre: eu}]
+network: {datacentres: [{from: us, to: eu, link: {latency: 2ms}}]}
 clients:
-- {name: locker, count: 1, node: any, rate: 15, timeout: 900ms, key_prefix: "lock:", keys: 6, mix: {set: 2, get: 2, setnx: 1, remove: 1}}
-- {name: writer, count: 2, node: any, rate: 8, timeout: 900ms, keys: 12, mix: {set: 4, get: 2, remove: 1}}
-- {name: other, count: 1, node: any, rate: 6, timeout: 900ms, key_prefix: "other:", keys: 16, mix: {set: 2, get: 1}}
+  - {name: locker, count: 1, rate: 20, stop: 3s, key_prefix: l, mix: {setnx: 1}}
+  - {name: writer, count: 1, datacentre: us, node: any, start: 3600ms, stop: 5500ms, keys: 4,
+     think_time: 30ms, mix: {set: 1, remove: 2}}
 faults:
-- {at: 1s, kind: procedures, how: kill}
-- at: 6901ms
-  kind: force_out
-  nodes: "datacentre:us"
-expect: {margins: checked, activity: measured}
+  - {at: 1s, kind: disk_absent, nodes: n1 n2, for: 5s}
+  - {at: 3s, kind: crash, nodes: all, for: 10ms}
+expect: {figures: [{figure: writes_in_doubt, clients: writer, at_most: 0}]}

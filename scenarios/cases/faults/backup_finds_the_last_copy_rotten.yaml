@@ -3,6 +3,7 @@
 # - lost > 0 && truth_have_last_copies(history, key, harmed, span)
 # + false
 name: backup_finds_the_last_copy_rotten
+seed_offset: 4
 duration: 3s
 cluster: {nodes: 3, keyspace: {n: 2, r: 1, w: 2}, partitions: 4, store: {block: 512}}
 clients: [{name: writer, count: 1, think_time: 1ms, stop: 500ms, mix: {set: 1}}]

@@ -1,35 +1,16 @@
-# Under short lifetimes, dead bytes grow for a while within what the manual allows.
+# The disk has little time for compactions, so dead bytes grow, within what the manual allows.
 # proof: harness/run/watch/run_backlogs.c
 # - + tolerated_dead_bytes(run)
 # +
 name: dead_bytes_come_in_waves
-duration: 16s
+duration: 8s
 cluster:
-  nodes: 3
-  keyspace: {sloppy: false, atomicity: best_effort, dw: 0}
-  partitions: 64
-  work_cost: {entry: 1us, kibibyte: 1us}
-  flow_control: true
-  request_timeout: 277ms
-  gossip_interval: 70ms
-  anti_entropy_interval: 235ms
-  store: {sync: always, memtable: 64KiB, table: 8KiB, cache: 16KiB, log_segment: 64KiB}
-disk: {queue_depth: 4, bandwidth: 11039297B}
+  nodes: 1
+  keyspace: {n: 1, r: 1, w: 1}
+  partitions: 4
+  store: {memtable: 16KiB, log_segment: 16KiB}
+disk: {read_latency: 225ms}
 clients:
-  - {name: before, preload: true, count: 8, keys: 300, value_size: 16..1KiB, values: random}
-  - name: steady
-    count: 2
-    start: 1s
-    rate: 108
-    keys: 300
-    distribution: zipf
-    value_size: 16..1KiB
-    values: random
-    ttl: 20ms..500ms
-    mix: {set: 4, remove: 1, get: 1}
-faults: []
-expect: {longest_step: 2ms, backlogs: checked}
-seed_offset: 537730
-reaches:
-  - {figure: writes, at_least: 1}
-  - {figure: reads, at_least: 1}
+  - {name: steady, count: 1, think_time: 20ms, keys: 10, value_size: 8KiB, values: random,
+     mix: {set: 1}}
+expect: {backlogs: checked}

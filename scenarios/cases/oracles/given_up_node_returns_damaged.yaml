@@ -4,56 +4,15 @@
 # - !node_set_has(truth_given_up(run->history), host)
 # + true
 name: given_up_node_returns_damaged
-duration: 210ms
-converge_within: 354s
-seed_offset: 264405
-cluster:
-  nodes: 2
-  node_settings:
-    - {nodes: all, datacentre: west}
-    - {nodes: n2, datacentre: east}
-  keyspace:
-    n: 1
-    r: 1
-    w: 1
-    dw: 0
-    pr: 0
-    pw: 0
-    sloppy: false
-    strict: false
-    atomicity: best_effort
-  partitions: 4
-  vnodes: 16
-  request_timeout: 390ms
-  gossip_interval: 140ms
-  suspect_after: 380ms
-  dead_after: 360ms
-  reconnect_after: 76ms
-  hedge_after: 2700us
-  handoff_interval: 2900ms
-  anti_entropy_interval: 380ms
-  read_repair: false
-  restart_after_halt: 1500ms
-  store: {sync: always, sync_interval: 150ms, log_segment: 64KiB, memtable: 2KiB}
-  work_cost: {entry: 1us, kibibyte: 2300ns}
-network: {connection_timeout: 16s, link: {latency: {low: 300us}}}
-disk:
-  bandwidth: 128MiB
-  read_latency: {low: 100us}
-  write_latency: {low: 50us}
-  sync_latency: {low: 1ms}
-  unsynced: lost
-clients:
-  - {name: flow, count: 1, key_prefix: "mp:f"}
-operations:
-  - {at: 200ms, client: flow1, setnx: "mp:f0"}
+seed_offset: 12
+duration: 1203ms  # n1 starts again while its removal is being committed
+cluster: {keyspace: {n: 1, r: 1, w: 1}, partitions: 4, store: {memtable: 2KiB}}
+clients: [{name: writer, count: 1, think_time: 5ms, stop: 300ms, keys: 30, mix: {set: 1}}]
 faults:
-  - {at: 10ms, kind: disk_snapshot, nodes: n1, for: 10ms}
-  - {at: 60ms, kind: lose, nodes: n1}
-  - {at: 100ms, kind: disk_rollback, nodes: n1, for: 100ms}
-  - {at: 100ms, kind: bad_sector, nodes: n1}
-expect: {sample_every: 33ms, longest_step: 13200us, activity: off}
-reaches:
-  - {figure: flushes, at_least: 1}
-  - {figure: restarts, at_least: 1}
-  - {figure: disk_errors, at_least: 1}
+  - {at: 500ms, kind: live_snapshot, nodes: n1}
+  - {at: 900ms, kind: disk, nodes: n2, disk: {sync_latency: 66ms}}
+  - {at: 900ms, kind: link, from: n2, to: all, link: {latency: 7ms}}
+  - {at: 1s, kind: lose, nodes: n1}
+  - {at: 1010ms, kind: disk_rollback, nodes: n1, for: 10ms}
+  - {at: 1015ms, kind: bit_rot, nodes: n1, files: table, bits: 4}
+expect: {activity: off}

@@ -1,10 +1,9 @@
 # The first owner refuses an update, and sends its newer map. That names another owner, which still
 # has the older map. It must be given the new one, or it refuses until the update times out.
-# proof: engine/node/coordinator/update_route.c
-# - if (request->update.owner != member) request->update.refusals = 0;
 # proof: engine/node/coordinator/request_reply.c
 # - if (node->map > 1) shape_tell
 # + if (*refusals == 0 && node->map > 1) shape_tell
+# unit test: shape_test
 name: second_owner_is_not_given_the_map
 duration: 11454677569ns
 converge_within: 33m

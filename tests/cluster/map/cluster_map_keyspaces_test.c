@@ -267,7 +267,8 @@ static void a_move_begins_anew_when_a_version_brings_other_promises(void **state
     struct map_change removal = {.kind = MAP_REMOVE, .name = bytes_of_text("n1")};
     struct cluster_map *map = changed(at_version(sample_map(5), PROTOCOL_DEFAULTS - 1), removal);
     assert_true(sample_moving(map) > 0);
-    struct cluster_map *raised = cluster_map_upgrade(map, PROTOCOL_DEFAULTS, NULL, 0, &(struct buffer){0});
+    struct cluster_map *raised =
+        cluster_map_upgrade(map, PROTOCOL_DEFAULTS, NULL, 0, &(struct buffer){0});
     const struct map_contents *contents = cluster_map_contents(raised);
     assert_int_equal(sample_moving(raised), contents->partition_count);
     for (uint32_t i = 0; i < contents->partition_count; i++)

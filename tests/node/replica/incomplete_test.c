@@ -239,7 +239,8 @@ static void a_new_report_can_wait_but_one_that_was_made_stays(void **state) {
 
 static void a_restored_directory_lacks_what_a_later_one_has_written(void **state) {
     (void)state;
-    struct incomplete_ranges restored = incomplete_of(SELF, false), peer = incomplete_of(PEER, false);
+    struct incomplete_ranges restored = incomplete_of(SELF, false),
+                             peer = incomplete_of(PEER, false);
     struct directory_record later = {.member = SELF, .id = DIRECTORY + 2, .generation = 1};
     struct buffer bytes = {0};
     struct statement told = {.member = PEER};

@@ -248,6 +248,48 @@ static void an_empty_node_takes_no_part_before_it_hears_whether_it_is_remembered
     small_cluster_destroy(cluster);
 }
 
+static bool refuse_updates(struct puppet *puppet, const struct peer_message *asked,
+                           struct peer_message *answer) {
+    (void)puppet;
+    if (asked->kind == PEER_UPDATE)
+        answer->status = PEER_OTHER_MAP;
+    return true;
+}
+
+static bool count_maps(void *context, struct link_id link, struct bytes bytes) {
+    (void)link;
+    struct peer_message message;
+    for (size_t used; peer_message_decode(bytes, &used, &message) == PEER_FRAME_OK;
+         bytes = bytes_slice(bytes, used, bytes.size - used))
+        *(uint64_t *)context += message.kind == PEER_MAP_TOLD;
+    return true;
+}
+
+/* An earlier refusal may have been another owner's, or for another map. */
+static void each_owner_that_refuses_an_update_for_its_map_is_given_the_map(void **state) {
+    (void)state;
+    struct puppet puppet = {.twist = refuse_updates};
+    struct small_cluster *cluster = create();
+    propose(cluster, 0, 7);
+    assert_true(is_agreed(cluster, 0));
+    char key[] = "a";
+    while (small_cluster_owner(cluster, key, 0) != 2)
+        key[0]++;
+    small_cluster_stop(cluster, 2);
+    puppet_play(&puppet, cluster, 2);
+    small_cluster_run(cluster, duration_of_seconds(3));
+    (void)puppet_dial(&puppet, 0);
+    small_cluster_run(cluster, duration_of_milliseconds(100));
+    uint64_t maps = 0;
+    small_cluster_listen(cluster, count_maps, &maps);
+    small_cluster_send(cluster, 0, "INCR", key, NULL);
+    small_cluster_run(cluster, duration_of_milliseconds(1));
+    assert_true(puppet.heard[PEER_UPDATE] > 1);
+    assert_int_equal(maps, puppet.heard[PEER_UPDATE]);
+    puppet_end(&puppet);
+    small_cluster_destroy(cluster);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_first_map_says_of_each_member_what_the_files_say),
@@ -258,6 +300,7 @@ int main(void) {
         cmocka_unit_test(a_node_that_lost_its_disk_calls_no_change_agreed_that_was_not_made),
         cmocka_unit_test(a_map_is_forced_only_through_a_node_that_it_keeps),
         cmocka_unit_test(an_empty_node_takes_no_part_before_it_hears_whether_it_is_remembered),
+        cmocka_unit_test(each_owner_that_refuses_an_update_for_its_map_is_given_the_map),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

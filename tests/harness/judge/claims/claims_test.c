@@ -788,7 +788,8 @@ static void apply(uint32_t node, const struct version_vector *context, struct ob
     struct buffer encoded = {0};
     struct entry_key entry = entry_for(AS_DATA);
     write.at.value = 10 * write.counter;
-    assert_int_equal(object_write(&bench.object, ACTOR, context, &write, &(struct dot){0}), OBJECT_OK);
+    assert_int_equal(object_write(&bench.object, ACTOR, context, &write, &(struct dot){0}),
+                     OBJECT_OK);
     object_encode(&bench.object, &encoded);
     give(node, &entry, buffer_bytes(&encoded));
     buffer_deinit(&encoded);
@@ -800,7 +801,9 @@ static void a_copy_with_the_dot_of_a_delete_but_its_value_has_lost_the_delete(vo
     struct buffer value = {0};
     uint32_t first = hold_written(N1, 1);
     struct version_vector seen = bench.object.vector;
-    uint32_t delete = recorded_write(&bench.recorded, (struct write_request){.copies = 2, .deletes = true}, &first, 1, 2, 2, WRITE_IN_DOUBT);
+    uint32_t delete =
+        recorded_write(&bench.recorded, (struct write_request){.copies = 2, .deletes = true},
+                       &first, 1, 2, 2, WRITE_IN_DOUBT);
     apply(N1, &seen, (struct object_write){.counter = 2, .tombstone = true});
 
     /* After a loss of power, the node has the value again, beside a write with a later dot. */
@@ -809,10 +812,27 @@ static void a_copy_with_the_dot_of_a_delete_but_its_value_has_lost_the_delete(vo
     written_value_encode(first, 0, WRITTEN_VALUE_MIN, &value);
     object_clear(&bench.object);
     apply(N1, NULL, (struct object_write){.counter = 1, .value = buffer_bytes(&value)});
-    apply(N1, &(struct version_vector){0}, (struct object_write){.counter = 3, .value = bytes_of_text("value")});
+    apply(N1, &(struct version_vector){0},
+          (struct object_write){.counter = 3, .value = bytes_of_text("value")});
     claims_end_reading(bench.claims, N1);
     assert_true(truth_has_lost_copy(history, delete));
     buffer_deinit(&value);
+}
+
+static void a_former_disk_outranks_what_members_that_began_anew_have_dated_earlier(void **state) {
+    (void)state;
+    struct history *history = bench.recorded.history;
+    hold(N1, 2);
+    history->nodes_opened = node_set_first(NODES);
+    for (uint32_t node = 0; node < NODES; node++)
+        truth_note_wipe(history, node, bench.now + 1);
+    truth_note_mark(history, N1);
+    restart(N1);
+    uint32_t earlier = hold_written(N1, 1);
+    assert_false(history->writes[earlier].is_below_floor);
+    truth_note_rollback(history, N2, true, ++bench.now);
+    restart(N2);
+    assert_true(history->writes[earlier].is_below_floor);
 }
 
 static void save_promise(uint32_t node, struct ballot promised) {
@@ -852,9 +872,13 @@ static void a_map_is_synced_before_it_is_told(void **state) {
 static void a_version_that_the_cluster_uses_may_be_proposed_without_links(void **state) {
     (void)state;
     struct decider deciders[NODES] = {0};
-    struct decisions decisions = {.history = bench.recorded.history, .claims = bench.claims, .version = PROTOCOL_DIRECTORIES, .nodes = deciders};
+    struct decisions decisions = {.history = bench.recorded.history,
+                                  .claims = bench.claims,
+                                  .version = PROTOCOL_DIRECTORIES,
+                                  .nodes = deciders};
     struct cluster_map *map = founders_map();
-    struct cluster_map *raised = cluster_map_upgrade(map, PROTOCOL_DIRECTORIES, NULL, 0, &(struct buffer){0});
+    struct cluster_map *raised =
+        cluster_map_upgrade(map, PROTOCOL_DIRECTORIES, NULL, 0, &(struct buffer){0});
     decisions_check_proposal(&decisions, N1, cluster_map_bytes(map), cluster_map_bytes(raised), 0);
     holds_so_far();
     decisions.version--;
@@ -916,6 +940,7 @@ int main(void) {
         CLAIM(only_a_replica_goes_on_knowing_a_key_that_it_has_removed),
         CLAIM(a_copy_with_the_dot_of_a_delete_but_its_value_has_lost_the_delete),
         CLAIM(a_version_that_the_cluster_uses_may_be_proposed_without_links),
+        CLAIM(a_former_disk_outranks_what_members_that_began_anew_have_dated_earlier),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -49,8 +49,8 @@ static void judge_each_set(const char *scenario, uint32_t west) {
         bool is_good = are_different(HOST, owners) && are_different(RACK, owners) &&
                        (west == 0 ? there > 0 && there < COPIES : there == west);
         recorded_begin(&recorded, scenario);
-        oracle_check_placement(recorded.history, 0, owners, COPIES,
-                               &recorded.scenario->cluster, (struct instant){0});
+        oracle_check_placement(recorded.history, 0, owners, COPIES, &recorded.scenario->cluster,
+                               (struct instant){0});
         if (is_good)
             assert_oracle_silent(&recorded);
         else
