@@ -70,6 +70,19 @@ __attribute__((noinline)) static void adapt_limit(const struct credit *credit,
     adapt_base(lane, min_u64(ticket->load - ticket->cost, lane->limit), took);
 }
 
+/* A queue grows with the load. If the first late answers had little before them, and those of the
+ * next round trip take just as long behind many, the way has become longer. */
+__attribute__((cold)) static void find_longer_way(struct lane *lane, const struct ticket *ticket,
+                                                  uint64_t took) {
+    if (instant_before(ticket->asked_at, lane->busy_since)) {
+        lane->leap = ticket->load < lane->limit / 2 ? took : lane->leap;
+    } else if (ticket->load >= FEW_AHEAD) {
+        if (max_u64(took, lane->leap) - min_u64(took, lane->leap) <= took / 16)
+            set_base(lane, max_u64(lane->base, took / 4 * 3));
+        lane->leap = 0;
+    }
+}
+
 static inline void learn(const struct credit *credit, const struct ticket *ticket, uint64_t took,
                          struct instant now) {
     struct lane *lane = ticket->lane;
@@ -81,9 +94,13 @@ static inline void learn(const struct credit *credit, const struct ticket *ticke
         lane->syncs_slowly = true;
         lane->busy_until = (struct instant){0};
     }
-    if (took > min_u64(2 * lane->base + lane->timeout / 32, lane->threshold))
+    if (took > min_u64(2 * lane->base + lane->timeout / 32, lane->threshold)) {
+        lane->busy_since = lane_is_busy(lane, now) ? lane->busy_since : now;
         lane->busy_until =
             instant_after(now, (struct duration){max_u64(lane->timeout / 2, 2 * lane->threshold)});
+    }
+    if (took > lane->threshold && !awaits_slow_syncs(lane))
+        find_longer_way(lane, ticket, took);
     if (took > lane->threshold)
         lane->limit = min_u64(lane->limit, max_u64(2 * load, LANE_FIRST));
     if ((is_starting(lane) ? 4 : 2) * load >= lane->limit) /* else the limit has played no part */

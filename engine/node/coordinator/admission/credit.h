@@ -29,10 +29,11 @@ enum { LANE_UNIT = 4096, LANE_FLOOR = 2 * LANE_UNIT, LANE_FIRST = 16 * LANE_UNIT
 struct lane {
     uint64_t limit, held, asked; /* `asked` is the part of `held` that awaits an answer */
     uint64_t timeout, threshold; /* nanoseconds, as are the next */
-    uint64_t least, base;      /* the time of an answer: the least ever, and that without a queue */
-    struct instant moved_at;   /* the last answer, or the first question after none */
-    struct instant busy_until; /* an answer has lately stood in a queue */
-    struct instant doubles_until; /* the limit is still being found */
+    uint64_t least, base; /* the time of an answer: the least ever, and that without a queue */
+    uint64_t leap;        /* that of a late one with little before it, when the lane became busy */
+    struct instant moved_at;               /* the last answer, or the first question after none */
+    struct instant busy_since, busy_until; /* answers have lately stood in a queue */
+    struct instant doubles_until;          /* the limit is still being found */
     uint32_t member;
     uint8_t keyspace, kind;
     bool is_full, syncs_slowly, is_hurried;

@@ -159,6 +159,20 @@ static void a_way_that_becomes_longer_is_learnt(void **state) {
     assert_in_range(model->users[0].answers, 2500, 5001);
 }
 
+static void a_light_load_is_served_on_a_way_that_has_become_longer(void **state) {
+    struct model *model = *state;
+    add_user(model, (struct lane_path){0});
+    struct user *user = model->users;
+    uint64_t waiting = 0;
+    for (; model->now < 10000; model->now++) {
+        model->latency = model->now < 1000 ? 1 : 280;
+        answer_those_due(model);
+        for (waiting += model->now % 5 == 0; waiting > 0 && !user->lane->is_full; waiting--)
+            ask(model, user);
+    }
+    assert_int_equal(waiting, 0);
+}
+
 static void a_way_of_most_of_the_timeout_is_not_taken_for_a_queue(void **state) {
     struct model *model = *state;
     model->latency = TIMEOUT * 7 / 10;
@@ -270,6 +284,7 @@ int main(void) {
         TEST(distance_does_not_limit_the_rate),
         TEST(a_slow_sync_does_not_limit_the_rate),
         TEST(a_way_that_becomes_longer_is_learnt),
+        TEST(a_light_load_is_served_on_a_way_that_has_become_longer),
         TEST(a_way_of_most_of_the_timeout_is_not_taken_for_a_queue),
         TEST(a_queue_that_was_taken_for_distance_gets_short_again),
         TEST(a_crowded_out_lane_that_overdraws_raises_its_threshold),
