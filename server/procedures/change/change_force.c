@@ -44,21 +44,34 @@ static bool is_in(const struct map_member *member, const char *datacentre) {
     return datacentre != NULL && bytes_equal(member->datacentre, bytes_of_text(datacentre));
 }
 
+static bool lacks_centre(const struct map_contents *map, const char *datacentre) {
+    bool lacks = datacentre != NULL;
+    for (uint32_t i = 0; i < map->member_count; i++)
+        lacks &= !is_in(&map->members[i], datacentre);
+    return lacks;
+}
+
+/* The map forgets a data centre with its last member. So an unknown one can be that of a repeated
+ * command, but only after a forced map, and when all members answer with nothing left to force. */
+static bool check_centre(const struct map_contents *map, const char *datacentre, bool is_settled,
+                         struct buffer *problem) {
+    if (!lacks_centre(map, datacentre) || (is_settled && map->version > MAP_FORCED_LEAP))
+        return true;
+    buffer_clear(problem);
+    return complain(problem, bytes_of_text(datacentre), " is the data centre of no member");
+}
+
 static bool mark_centres(const struct map_contents *map, const struct change_options *options,
                          struct map_fate *fates, struct buffer *problem) {
     const char *lost = options->request.datacentre;
-    bool has_lost = lost == NULL, has_heir = options->heir == NULL;
+    bool has_heir = options->heir == NULL;
     for (uint32_t i = 0; i < map->member_count; i++) {
         const struct map_member *member = &map->members[i];
-        has_lost |= is_in(member, lost);
         fates[i].is_lost |= is_in(member, lost);
         fates[i].is_heir =
             is_in(member, options->heir) && !fates[i].is_lost && !map_member_leaves(member);
         has_heir |= fates[i].is_heir;
     }
-    if (!has_lost)
-        return complain(problem, bytes_of_text(lost),
-                        " is the data centre of no member. It may be given up already");
     return has_heir || complain(problem, bytes_of_text(options->heir),
                                 " is the data centre of no member that stays");
 }
@@ -103,6 +116,24 @@ static bool has_consent(struct tool *tool, const struct force *force,
     return !force->named->any || options->accepts_loss;
 }
 
+/* The map is forced already, but the command that did so may have ended before it accepted the
+ * loss. Given-up members stay in the map until the move ends, so the loss can be shown again. */
+static void resume(struct tool *tool, const struct force *force, const struct map_contents *map,
+                   const struct map_fate *fates, struct buffer *problem) {
+    const char *datacentre = force->options->request.datacentre;
+    VOID_STEPS() {
+        if (lacks_centre(map, datacentre))
+            (void)tool_say(tool, "nothing is left to force: no member is in %s, and all answer",
+                           datacentre);
+        else
+            (void)tool_say(tool, "nothing is left to force");
+        if (force->options->accepts_loss)
+            AWAIT((void)has_consent(tool, force, map, fates, problem));
+        else
+            named_losses_clear(force->named);
+    }
+}
+
 /* engine/cluster/map/lost_centres.h says when a plain n comes to name data centres. */
 static void tell_of_plain_keyspaces(FILE *file, const struct map_contents *now,
                                     const struct map_contents *then) {
@@ -142,7 +173,7 @@ static bool leaves_one_serving(const struct map_contents *map, const struct map_
 static struct cluster_map *edit(struct tool *tool, const struct cluster_map *map,
                                 const struct force *force, struct buffer *problem) {
     const struct map_contents *now = cluster_map_contents(map);
-    bool may_go_on;
+    bool may_go_on = true;
     STEPS(struct map_fate fates[MAP_MEMBERS_MAX]; uint32_t i; bool changes;
           struct cluster_map * next;) {
         if (!mark_lost(map, force, my->fates, problem) ||
@@ -154,11 +185,19 @@ static struct cluster_map *edit(struct tool *tool, const struct cluster_map *map
                 continue;
             AWAIT(may_go_on = ask_member(tool, &now->members[my->i], &my->fates[my->i], problem));
             if (!may_go_on)
-                return NULL;
+                break;
             my->changes |=
                 my->fates[my->i].is_lost || my->fates[my->i].life != now->members[my->i].life;
         }
-        my->next = my->changes ? cluster_map_force(map, my->fates, problem) : NULL;
+        if (!check_centre(now, force->options->request.datacentre, may_go_on && !my->changes,
+                          problem) ||
+            !may_go_on)
+            return NULL;
+        if (!my->changes) {
+            AWAIT(resume(tool, force, now, my->fates, problem));
+            return NULL;
+        }
+        my->next = cluster_map_force(map, my->fates, problem);
         if (my->next == NULL)
             return NULL;
         tell_of_plain_keyspaces(tool->out, now, cluster_map_contents(my->next));

@@ -1,10 +1,13 @@
 """The nodes of one data centre give up another one that is destroyed, and had the majority."""
+import fcntl
+import os
 import re
 import shutil
+import subprocess
 import tempfile
 import unittest
 
-from real_cluster import Cluster, ClusterTest, ReplyError, ask, ask_all, wait_until
+from real_cluster import DUNLIN, Cluster, ClusterTest, ReplyError, ask, ask_all, wait_until
 
 SETTINGS = """timing: {request_timeout: 2s, gossip_interval: 100ms, anti_entropy_interval: 300ms}
 keyspaces:
@@ -72,6 +75,40 @@ class LostRegionTest(ClusterTest):
         self.assertIn("Keyspace pair may lose", shown)
         self.assertNotIn("not accepted", shown)
         wait_until(lambda: ask(self.west, "INCR", "cas:counter"), "linearizable keys work")
+
+    def kill_after_the_forced_map(self, *words):
+        """Its standard error is a full pipe, so it stops where it would say that all agreed."""
+        reading, writing = os.pipe()
+        self.addCleanup(os.close, reading)
+        self.addCleanup(os.close, writing)
+        os.write(writing, bytes(fcntl.fcntl(writing, fcntl.F_GETPIPE_SZ)))
+        with subprocess.Popen([DUNLIN, "cluster", "give-up", "--force", *words, "--address",
+                               f"127.0.0.1:{self.west}"],
+                              stdout=subprocess.DEVNULL, stderr=writing) as command:
+            try:
+                wait_until(lambda: int(self.nodes.info("n4")["map_version"]) > 1000000, "forced")
+            finally:
+                command.kill()
+
+    def test_a_killed_command_shows_and_accepts_its_loss_when_it_is_repeated(self):
+        self.begin(SETTINGS + "  - {name: pair, prefix: 'pair:', n: {east: 1, west: 1}}\n")
+        self.lose_the_east_and_disks("n5")
+        words = "--datacentre", "east", "--accept-loss", "--wait", "30s"
+        self.kill_after_the_forced_map(*words)
+        self.assertNotIn("may lose", self.give_up("--datacentre", "east"))
+        self.assertIn("Keyspace pair may lose", self.give_up(*words))
+        wait_until(lambda: ask(self.west, "INCR", "cas:counter"), "linearizable keys work")
+        self.assertIn("nothing is left to force", self.give_up(*words))
+        self.nodes.kill("n5")
+        self.assertIn("of no member", self.give_up("--datacentre", "wets", code=1))
+
+    def test_a_repeated_command_accepts_no_loss_that_it_does_not_name(self):
+        self.begin(SETTINGS + "  - {name: pair, prefix: 'pair:', n: {east: 1, west: 1}}\n"
+                              "  - {name: own, prefix: 'own:', n: {west: 1}}\n")
+        self.lose_the_east_and_disks("n5")
+        self.kill_after_the_forced_map("--datacentre", "east", "--accept-loss")
+        shown = self.give_up("--datacentre", "east", "--accept-loss")
+        self.assertEqual(re.findall(r"Keyspace (\w+) may have lost", shown), ["own"])
 
     def test_a_loss_that_was_not_named_stays_reported(self):
         self.begin(SETTINGS + "  - {name: pair, prefix: 'pair:', n: {east: 1, west: 1}}\n"
