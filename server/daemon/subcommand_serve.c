@@ -21,6 +21,7 @@
 #include "server/files/empty_directory.h"
 #include "server/memory/host_memory.h"
 #include "server/offline/mark_file.h"
+#include "server/offline/unfinished_restore.h"
 #include "server/subcommand.h"
 
 #include "engine/base/quantity.h"
@@ -128,6 +129,15 @@ static bool misses_no_data(const struct server_config *config, struct buffer *pr
     return false;
 }
 
+static bool is_not_half_restored(const struct server_config *config, struct buffer *problem) {
+    if (!unfinished_restore_is_in(config->directory))
+        return true;
+    append_format(problem,
+                  "a restore into %s has not finished: wait for it, or run that command again",
+                  config->directory);
+    return false;
+}
+
 static bool fits_directory(const struct server_config *config, struct buffer *problem) {
     return old_directory_may_start(config, problem) && keyspace_edits_are_allowed(config, problem);
 }
@@ -219,7 +229,7 @@ static int serve(struct serve_options *options) {
     notes_set_style(&config.log);
     if (is_loaded) {
         note_report_warnings(path, buffer_bytes(&config.warnings));
-        if (!misses_no_data(&config, &problem))
+        if (!misses_no_data(&config, &problem) || !is_not_half_restored(&config, &problem))
             code = EXIT_USAGE;
         else if (options->only_checks)
             code = check(&config, path, join, &problem);

@@ -7,10 +7,8 @@
 #include <limits.h>
 #include <stdio.h>
 
-#define COPY_NAME "cluster.map"
-
 static const char *name_copy(const char *directory, char path[PATH_MAX]) {
-    (void)snprintf(path, PATH_MAX, "%s/" COPY_NAME, directory);
+    (void)snprintf(path, PATH_MAX, "%s/" MAP_COPY_NAME, directory);
     return path;
 }
 
@@ -53,7 +51,7 @@ void map_copy_follow(struct map_copy *copy, const struct server_config *config,
         return;
     }
     if (copy->retry_at.nanoseconds == 0)
-        note_report(NOTE_WARNING, "cannot write %s/" COPY_NAME ", and keeps trying: %s",
+        note_report(NOTE_WARNING, "cannot write %s/" MAP_COPY_NAME ", and keeps trying: %s",
                     config->directory, strerror(errno));
     copy->retry_at = instant_after(now, duration_of_seconds(1));
 }

@@ -13,6 +13,8 @@
 #include "engine/cluster/map/cluster_map.h"
 #include "server/daemon/config/server_config.h"
 
+#define MAP_COPY_NAME "cluster.map"
+
 struct map_copy {
     uint64_t version;        /* of the map in the file; 0: there is none */
     struct instant retry_at; /* after a write has failed */

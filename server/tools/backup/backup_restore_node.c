@@ -5,7 +5,6 @@
  * their former owner, and are written through the client port once the node runs.
  */
 #include "engine/data/slot.h"
-#include "server/daemon/join/map_copy.h"
 #include "server/plan/change_plan.h"
 #include "server/subcommand.h"
 #include "server/tools/backup/backup_absence.h"
@@ -179,14 +178,11 @@ static int restore_directory(const struct backup_options *options,
                                        &gaps, &progress, &has_changed);
     transfer_end(&progress);
     int code = EXIT_FAILED;
+    /* The checkpoint's own map may be damaged. */
     if (is_usable)
         code = store_restore(backup_path_of(index->path.text, checkpoint->folder).text,
-                             options->directory, &(struct store_options){.salvages = true});
-    /* The checkpoint's own map may be damaged. */
-    if (code == EXIT_DONE && !map_copy_write(options->directory, index->map)) {
-        (void)transfer_say_errno(options->directory);
-        code = EXIT_FAILED;
-    }
+                             options->directory,
+                             &(struct store_options){.salvages = true, .map = index->map});
     if (code == EXIT_DONE && backup_gaps_report(&gaps, index) > 0)
         code = EXIT_INCOMPLETE;
     backup_gaps_deinit(&gaps);

@@ -7,9 +7,13 @@
 
 #include <stdio.h>
 
+struct cluster_map;
+
 struct store_options {
     bool json, raw, yes, give_up;
     bool salvages;      /* of a checkpoint that is restored: damage goes into quarantine */
+    /* Of a restore: the map for the file cluster.map. Null: that is not written. */
+    const struct cluster_map *map;
     const char *prefix; /* of keys; null: all */
     const char *file;   /* name of one file; null: the whole store */
 };

@@ -2,9 +2,11 @@
 #include "server/tools/store/subcommand_store.h"
 
 #include "server/daemon/join/join.h"
+#include "server/daemon/join/map_copy.h"
 #include "server/files/empty_directory.h"
 #include "server/files/whole_file.h"
 #include "server/offline/stored_map.h"
+#include "server/offline/unfinished_restore.h"
 #include "server/subcommand.h"
 #include "server/tools/store/store_check.h"
 
@@ -53,16 +55,13 @@ static bool keep_map(const struct stopped_store *from, int to) {
     return is_kept;
 }
 
-/* Tables first, and the manifest last, so that what a crash leaves half done is not taken for a
- * store. */
 static bool copy_all(const struct stopped_store *from, const struct found_manifest *found, int to) {
     for (uint32_t i = 0; i < found->state.table_count; i++) {
         struct file_id table = table_file_id(found->state.tables[i].file);
         if (stopped_store_find(from, table) != NULL && !copy_file(from, to, table))
             return false;
     }
-    return keep_map(from, to) && fsync(to) == 0 && copy_file(from, to, found->file) &&
-           fsync(to) == 0;
+    return keep_map(from, to) && copy_file(from, to, found->file) && fsync(to) == 0;
 }
 
 static bool check(const struct stopped_store *stopped, const struct found_manifest *found,
@@ -95,8 +94,79 @@ static int verify_copy(const char *path) {
     return sound ? EXIT_DONE : fail(path, "what was copied is damaged: do not use it");
 }
 
+static int fill(const struct stopped_store *from, const struct found_manifest *found,
+                const char *to, const struct store_options *options, bool is_damaged) {
+    int folder = open(to, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    bool copied = folder >= 0 && copy_all(from, found, folder);
+    int number = errno;
+    if (folder >= 0)
+        close(folder);
+    if (!copied)
+        return fail(to, strerror(number));
+    int code = is_damaged ? store_repair(to, &(struct store_options){.yes = true, .salvages = true})
+                          : verify_copy(to);
+    return code != EXIT_DONE || map_copy_write(to, options->map) ? code : fail(to, strerror(errno));
+}
+
+static int write_directory(const struct stopped_store *from, const struct found_manifest *found,
+                           const char *to, const struct store_options *options, bool is_damaged) {
+    struct unfinished_restore unfinished;
+    struct buffer problem = {0};
+    int code = unfinished_restore_begin(&unfinished, to, &problem)
+                   ? fill(from, found, unfinished.staging, options, is_damaged)
+                   : EXIT_FAILED;
+    if (code == EXIT_DONE && !unfinished_restore_finish(&unfinished, &problem))
+        code = EXIT_FAILED;
+    unfinished_restore_close(&unfinished);
+    if (problem.size > 0)
+        fprintf(stderr, "dunlin: %.*s\n", (int)problem.size, (const char *)problem.data);
+    buffer_deinit(&problem);
+    return code;
+}
+
+static bool have_same_file(const struct stopped_store *one, const struct stopped_store *other,
+                           struct file_id file) {
+    const struct file_entry *first = stopped_store_find(one, file);
+    const struct file_entry *second = stopped_store_find(other, file);
+    bool is_same = first != NULL && second != NULL && first->size == second->size;
+    struct buffer left = {0}, right = {0};
+    for (uint64_t at = 0; is_same && at < first->size; at += COPY_BYTES) {
+        buffer_clear(&left);
+        buffer_clear(&right);
+        is_same = stopped_store_read(one, file, at, COPY_BYTES, &left) &&
+                  stopped_store_read(other, file, at, COPY_BYTES, &right) &&
+                  bytes_equal(buffer_bytes(&left), buffer_bytes(&right));
+    }
+    buffer_deinit(&left);
+    buffer_deinit(&right);
+    return is_same;
+}
+
+/* Whether the directory has this checkpoint, byte for byte, and nothing else. A restore that is
+ * killed after its last step leaves it so. */
+static bool is_restored(const struct stopped_store *from, const struct found_manifest *found,
+                        const char *to) {
+    struct stopped_store there;
+    struct buffer names = {0}, ignored = {0};
+    bool is_open = stopped_store_open(&there, to, false, &ignored);
+    bool is = is_open && directory_list_data(to, &names);
+    for (const char *name = NULL; is && directory_next_name(buffer_bytes(&names), &name);) {
+        struct file_id file;
+        is = strcmp(name, JOINED_MAP_NAME) == 0 || strcmp(name, MAP_COPY_NAME) == 0 ||
+             (file_parse(name, &file) && have_same_file(from, &there, file));
+    }
+    is = is && stopped_store_find(&there, found->file) != NULL && check(&there, found, true) &&
+         fsync(there.directory.descriptor) == 0;
+    if (is_open)
+        stopped_store_close(&there);
+    buffer_deinit(&names);
+    buffer_deinit(&ignored);
+    return is;
+}
+
 static int restore(const struct stopped_store *from, const struct found_manifest *found,
-                   const char *to, bool salvages) {
+                   const char *to, const struct store_options *options) {
+    bool salvages = options->salvages;
     if (found->finding == MANIFEST_MISSING)
         return fail(from->path, "this is not a complete checkpoint: it has no manifest");
     bool is_damaged = salvages ? !check(from, found, true) : !is_sound(from, found);
@@ -107,25 +177,9 @@ static int restore(const struct stopped_store *from, const struct found_manifest
         return fail(from->path,
                     "this is not a checkpoint but a node's own directory: make one with "
                     "`dunlin checkpoint create` and restore that");
-    if (!directory_is_empty(to) && errno != ENOENT)
-        return fail(to, errno == ENOTEMPTY
-                            ? "the directory is not empty: restore into a new one, or move what is "
-                              "there away first"
-                            : strerror(errno));
-    struct store_directory target;
-    struct buffer problem = {0};
-    if (!store_directory_open(&target, to, &problem)) {
-        fprintf(stderr, "dunlin: %.*s\n", (int)problem.size, (const char *)problem.data);
-        buffer_deinit(&problem);
-        return EXIT_FAILED;
-    }
-    bool copied = copy_all(from, found, target.descriptor);
-    int number = errno;
-    store_directory_close(&target);
-    if (!copied)
-        return fail(to, strerror(number));
-    int code = is_damaged ? store_repair(to, &(struct store_options){.yes = true, .salvages = true})
-                          : verify_copy(to);
+    int code = !is_damaged && is_restored(from, found, to)
+                   ? EXIT_DONE
+                   : write_directory(from, found, to, options, is_damaged);
     store_warn_of_quarantine(to, found->state.damages.count);
     if (code == EXIT_DONE)
         printf("%s: restored %u tables; start the node with --dir %s: it takes part as one that "
@@ -144,7 +198,7 @@ int store_restore(const char *from, const char *to, const struct store_options *
         return EXIT_FAILED;
     }
     stopped_store_manifest(&stopped, &found);
-    int code = restore(&stopped, &found, to, options->salvages);
+    int code = restore(&stopped, &found, to, options);
     manifest_state_deinit(&found.state);
     stopped_store_close(&stopped);
     return code;

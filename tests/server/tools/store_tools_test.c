@@ -137,8 +137,9 @@ static void a_checkpoint_is_restored_whole_or_not_at_all(void **state) {
         sample_store_run("restore", checkpoint, sample_store_path_of("restored"), NULL), EXIT_DONE);
     assert_int_equal(sample_store_judge(sample_store_path_of("restored")).hash, verdict.hash);
     assert_int_equal(
-        sample_store_run("restore", checkpoint, sample_store_path_of("restored"), NULL),
-        EXIT_FAILED);
+        sample_store_run("restore", checkpoint, sample_store_path_of("restored"), NULL), EXIT_DONE);
+    assert_int_equal(sample_store_run("restore", checkpoint, sample_store_path_of("source"), NULL),
+                     EXIT_FAILED);
     assert_int_equal(sample_store_run("restore", sample_store_path_of("source"),
                                       sample_store_path_of("other"), NULL),
                      EXIT_FAILED);
