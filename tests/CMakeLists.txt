@@ -288,6 +288,8 @@ add_python_test(releases/migration_crash_test releases/migration_crash_test.py $
                 $<TARGET_FILE:crash_at> PowerCut TIER push)
 add_python_test(releases/migration_kill_test releases/migration_crash_test.py ${dunlin}
                 $<TARGET_FILE:crash_at> Kill TIER deep)
+add_python_test(server/repeated_commands_test server/tools/repeated_commands_test.py ${dunlin}
+                $<TARGET_FILE:crash_at> TIER push)
 add_python_test(releases/other_version_test releases/other_version_test.py ${dunlin})
 add_python_test(harness/failure_rules_test releases/failure_rules_test.py TIER push)
 

@@ -101,8 +101,8 @@ struct cluster_map *change_host_stage(const struct cluster_map *map, const void 
     struct cluster_map *next = NULL;
     if (nodes == 0)
         append_format(problem,
-                      "no member is on the host %s: `dunlin cluster health --by-host` lists the "
-                      "hosts",
+                      "no member is on the host %s, or its nodes have left already: `dunlin "
+                      "cluster health --by-host` lists the hosts",
                       request->name);
     else if (planned < nodes)
         append_format(problem,

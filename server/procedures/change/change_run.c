@@ -36,7 +36,8 @@ static void mark_down_nodes(struct tool *tool, struct change_client *client,
     }
     for (uint32_t i = 0; i < plan->member_count; i++) {
         const redisReply *row = map_named(members, plan->members[i].member->name);
-        plan->members[i].is_down = row != NULL && strcmp(map_text(row, "status"), "alive") != 0;
+        plan->members[i].is_down = plan->members[i].member->standing == STANDING_LOST ||
+                                   (row != NULL && strcmp(map_text(row, "status"), "alive") != 0);
     }
     freeReplyObject(members);
 }
@@ -223,13 +224,7 @@ static int refuse_needless_commit(struct tool *tool, struct change_options *opti
     }
     change_print_lines(tool->err, &my->blockers, "");
     buffer_deinit(&my->blockers);
-    if (options->request.name != NULL && options->request.kind != MAP_KEYSPACE &&
-        change_has_begun_to_leave(client->map, options->request.name))
-        (void)tool_say(tool, "nothing has changed: %s leaves already", options->request.name);
-    else
-        (void)tool_say(tool,
-                       "nothing is planned: `dunlin cluster --help` tells how to plan a change");
-    return EXIT_FAILED;
+    return refuse(tool, "nothing is planned: `dunlin cluster --help` tells how to plan a change");
 }
 
 /* A node may have died since its removal was committed. */
@@ -326,22 +321,71 @@ static bool names_one_that_answers(struct tool *tool, const struct change_option
     return refuses;
 }
 
-int change_run_stage(struct tool *tool, struct change_options *options) {
-    change_edit *stage = options->is_by_host ? change_host_stage : change_stage;
-    bool refuses = false, is_done;
+static change_edit *edit_of(const struct change_options *options) {
+    return options->is_by_host ? change_host_stage : change_stage;
+}
+
+/* Whether the request needs no edit, although the plan has nothing of it. */
+static bool is_committed(const struct change_options *options) {
+    const struct cluster_map *map = options->client.map;
+    if (count_others(options) < cluster_map_contents(map)->staged_count)
+        return false;
+    struct buffer problem = {0};
+    struct cluster_map *next = edit_of(options)(map, &options->request, &problem);
+    bool is = next == NULL && problem.size == 0;
+    cluster_map_destroy(next);
+    buffer_deinit(&problem);
+    return is;
+}
+
+/* A leaving node may have died since the commit. What others have planned stays planned. */
+static int repeat(struct tool *tool, struct change_options *options) {
+    const struct map_contents *map = cluster_map_contents(options->client.map);
+    bool is_done = true;
     int code;
+    STEPS() {
+        (void)tool_say(tool, "this change is committed already");
+        if (options->now && map->staged_count == 0 && any_leaves(map))
+            AWAIT(is_done = commit(tool, options));
+        if (!is_done)
+            return fail(tool, options);
+        AWAIT((void)show(tool, options, change_print_summary));
+        AWAIT(code = change_run_wait(tool, options));
+    }
+    return code;
+}
+
+/* False after a message. */
+static bool plan_request(struct tool *tool, struct change_options *options) {
+    bool refuses = false, is_done;
     STEPS() {
         if (options->request.kind == MAP_GIVE_UP)
             AWAIT(refuses = names_one_that_answers(tool, options));
         if (refuses)
-            return EXIT_FAILED;
+            return false;
         if (options->now && count_others(options) > 0)
-            return refuse(tool, "nothing has changed, because --now would commit other changes "
-                                "that are planned, too: `dunlin cluster plan` shows them. Commit "
-                                "or cancel them first, or leave --now out");
-        AWAIT(is_done = change_client_edit(tool, &options->client, stage, &options->request));
+            return tool_say(tool, "nothing has changed, because --now would commit other changes "
+                                  "that are planned, too: `dunlin cluster plan` shows them. Commit "
+                                  "or cancel them first, or leave --now out");
+        AWAIT(is_done =
+                  change_client_edit(tool, &options->client, edit_of(options), &options->request));
+    }
+    return is_done || tool_say(tool, "%s", options->client.node.problem.sentence);
+}
+
+int change_run_stage(struct tool *tool, struct change_options *options) {
+    bool is_done = true;
+    int code;
+    STEPS() {
+        if (!is_committed(options))
+            AWAIT(is_done = plan_request(tool, options));
         if (!is_done)
-            return fail(tool, options);
+            return EXIT_FAILED;
+        /* The commit of a command that was killed can arrive while this one plans. */
+        if (is_committed(options)) {
+            AWAIT(code = repeat(tool, options));
+            return code;
+        }
         if (options->now && count_others(options) > 0)
             return refuse(tool, "planned, but not committed, because another operator has planned "
                                 "a change, too: `dunlin cluster plan` shows both, `dunlin cluster "

@@ -59,9 +59,13 @@ static struct map_member newcomer_of(const struct change_request *request, const
         .weight = request->weight != 0 ? request->weight : weight};
 }
 
-bool change_has_begun_to_leave(const struct cluster_map *map, const char *name) {
+static bool has_left(const struct cluster_map *map, const char *name) {
+    return cluster_map_is_banned(map, hash64(bytes_of_text(name)));
+}
+
+static bool leaves_or_has_left(const struct cluster_map *map, const char *name) {
     const struct map_member *member = find(map, name);
-    return member != NULL && member->standing == STANDING_LEAVING;
+    return member != NULL ? map_member_leaves(member) : has_left(map, name);
 }
 
 static struct cluster_map *remove_member(const struct cluster_map *map, const char *name,
@@ -73,8 +77,8 @@ static struct cluster_map *remove_member(const struct cluster_map *map, const ch
             bytes_equal(change->name, bytes_of_text(name)))
             return NULL; /* planned already */
     }
-    if (change_has_begun_to_leave(map, name))
-        return NULL;
+    if (leaves_or_has_left(map, name))
+        return NULL; /* committed already */
     if (find(map, name) == NULL && find_planned(now, name) != NULL)
         return refuse(problem, name,
                       " is only planned: `dunlin cluster cancel` drops the whole plan");
@@ -90,6 +94,9 @@ static struct cluster_map *give_up(const struct cluster_map *map, const char *na
             bytes_equal(now->staged[i].name, bytes_of_text(name)))
             return NULL; /* planned already */
     }
+    const struct map_member *member = find(map, name);
+    if (member != NULL ? member->standing == STANDING_LOST : has_left(map, name))
+        return NULL; /* committed already */
     struct map_change change = {.kind = MAP_GIVE_UP, .name = bytes_of_text(name)};
     return cluster_map_stage(map, &change, problem);
 }
@@ -142,6 +149,8 @@ static struct cluster_map *bring_planned(const struct cluster_map *map,
     bool replaces = request->kind == MAP_REPLACE;
     const struct map_member *old = replaces ? find(map, request->name) : NULL;
     struct change_request addresses = {.peers = request->peers, .clients = request->clients};
+    if (replaces && has_left(map, request->name))
+        return refuse(problem, request->name, " is no member any more");
     if (old != NULL && planned->kind == MAP_ADD && agrees(&addresses, &planned->member))
         return let_replace(map, request, old, problem);
     if (!agrees(request, &planned->member))
@@ -169,6 +178,21 @@ static bool takes_address(const struct map_contents *map, const struct map_chang
     return false;
 }
 
+/* The newcomer is a member. That is no problem if this very request has made it one. */
+static struct cluster_map *bring_again(const struct cluster_map *map,
+                                       const struct change_request *request, const char *name,
+                                       struct buffer *problem) {
+    const struct map_member *member = find(map, name);
+    bool is_founder = member->standing == STANDING_SERVING && member->life == 0;
+    if (is_founder || map_member_leaves(member) ||
+        (request->kind == MAP_REPLACE && !leaves_or_has_left(map, request->name)))
+        return refuse(problem, name, " is a member already");
+    if (!agrees(request, member))
+        return refuse(problem, name,
+                      " is a member already, but with other addresses, weight or place");
+    return NULL;
+}
+
 static struct cluster_map *bring(const struct cluster_map *map,
                                  const struct change_request *request, const char *name,
                                  struct buffer *problem) {
@@ -176,12 +200,8 @@ static struct cluster_map *bring(const struct cluster_map *map,
     const struct map_change *planned = find_planned(cluster_map_contents(map), name);
     if (planned != NULL)
         return bring_planned(map, request, name, planned, problem);
-    const struct map_member *member = find(map, name);
-    if (replaces && member != NULL && member->standing == STANDING_JOINING &&
-        change_has_begun_to_leave(map, request->name))
-        return NULL; /* committed already */
-    if (member != NULL)
-        return refuse(problem, name, " is a member already");
+    if (find(map, name) != NULL)
+        return bring_again(map, request, name, problem);
     if (request->peers == NULL || request->clients == NULL)
         return refuse(problem, name,
                       " is not known yet: give its addresses with --peers and --clients, or start "

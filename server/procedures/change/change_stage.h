@@ -3,7 +3,8 @@
  *     struct change_request request = {.kind = MAP_WEIGHT, .name = "n1", .weight = 2};
  *     if (change_client_edit(&client, change_stage, &request)) ...
  *
- * Whoever asks for the same twice gets the same answer: nothing is planned a second time.
+ * Whoever asks for the same twice gets the same answer: nothing is planned a second time,
+ * also when the first was committed since.
  */
 #ifndef DUNLIN_SERVER_CHANGE_STAGE_H
 #define DUNLIN_SERVER_CHANGE_STAGE_H
@@ -29,8 +30,6 @@ struct change_decision {
     struct give_up_survey survey;
 };
 
-/* Whether its removal is committed, and it is not given up. */
-bool change_has_begun_to_leave(const struct cluster_map *map, const char *name);
 /* `wanted` is a request. */
 struct cluster_map *change_stage(const struct cluster_map *map, const void *wanted,
                                  struct buffer *problem);

@@ -53,8 +53,7 @@ class DeadNodeTest(ClusterTest):
         said = self.change("remove", "n4", "--now")
         self.assertIn("n2 must compare with it after a restart", said)
         self.assertNotIn(GIVEN_UP, said)
-        self.assertIn("`dunlin cluster give-up n4 --now`",
-                      self.change("remove", "n4", "--now", code=1))
+        self.assertIn("`dunlin cluster give-up n4 --now`", self.change("remove", "n4", "--now"))
 
     def test_a_repeated_removal_gives_up_a_node_that_the_first_had_to_wait_for(self):
         self.nodes.kill("n4")
