@@ -321,8 +321,42 @@ struct cluster_map *administrator_stage_order(const struct cluster_map *map,
     return next;
 }
 
-/* An order that the rules refuse has been carried out before its answer got lost, or never can be.
- * But a node that lags behind shows an old map, which refuses for reasons of its own. */
+static bool stands_at_least(const struct cluster_map *map, struct bytes name,
+                            enum member_standing standing) {
+    uint16_t place = cluster_map_find(map, hash64(name));
+    if (place == MAP_MEMBER_NONE)
+        return cluster_map_is_banned(map, hash64(name));
+    return cluster_map_contents(map)->members[place].standing >= standing;
+}
+
+/* Another administrator may have changed or removed the newcomer since. */
+static bool has_come(const struct cluster_map *map, const struct map_member *newcomer) {
+    uint16_t place = cluster_map_find(map, hash64(newcomer->name));
+    if (place == MAP_MEMBER_NONE)
+        return false;
+    const struct map_member *member = &cluster_map_contents(map)->members[place];
+    return !map_member_leaves(member) && member->weight == newcomer->weight &&
+           bytes_equal(member->rack, newcomer->rack);
+}
+
+/* Whether the map has the present order's change of members. */
+static bool is_carried_out(const struct administrator *administrator,
+                           const struct cluster_map *map) {
+    struct buffer addresses = {0};
+    struct map_change change = present_change(administrator, map, &addresses);
+    bool brings = change.kind == MAP_ADD || change.kind == MAP_REPLACE;
+    bool removes = change.kind == MAP_REMOVE || change.kind == MAP_REPLACE;
+    bool is = change.kind == MAP_GIVE_UP
+                  ? stands_at_least(map, change.name, STANDING_LOST)
+                  : (brings || removes) && (!brings || has_come(map, &change.member)) &&
+                        (!removes || stands_at_least(map, change.name, STANDING_LEAVING));
+    buffer_deinit(&addresses);
+    return is;
+}
+
+/* An operator repeats a command until it succeeds, also after its commit. Any other order that the
+ * rules refuse never can be carried out. But a node that lags behind shows an old map, which
+ * refuses for reasons of its own. */
 static bool change_is_due(struct administrator *administrator, const struct cluster_map *map) {
     struct order *order = &administrator->orders.items[administrator->done];
     const struct map_contents *now = cluster_map_contents(map);
@@ -332,7 +366,8 @@ static bool change_is_due(struct administrator *administrator, const struct clus
         return true;
     struct buffer problem = {0};
     struct cluster_map *next = administrator_stage_order(map, administrator, &problem);
-    bool is_due = next != NULL;
+    bool is_due = next != NULL || (order->was_typed && roll_is_current(administrator->roll, map) &&
+                                   is_carried_out(administrator, map));
     if (!is_due && roll_is_current(administrator->roll, map)) {
         order->is_refused = order->kind == MAP_KEYSPACE && !has_copies(map, order);
         administrator_note_done(administrator, map);

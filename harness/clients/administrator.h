@@ -27,6 +27,7 @@ struct order {
     const struct scenario_cluster *cluster; /* of a keyspace: it is that number in there */
     uint32_t keyspace;
     bool is_refused; /* the keyspace cannot have its copies: too few members are left, perhaps */
+    bool was_typed;  /* its command has run, and may have been killed after its commit */
     bool only_plans; /* it ends when the change is staged */
     uint32_t upgrade_tries; /* that are left, of an order to raise the version, which has no kind */
 };

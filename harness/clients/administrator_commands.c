@@ -140,7 +140,7 @@ static bool refuses_keyspace(const struct order *order, const struct cluster_map
 static bool has_no_command(const struct administrator *administrator, const struct order *order,
                            const struct cluster_map *map) {
     return (order->kind == MAP_KEYSPACE && refuses_keyspace(order, map)) ||
-           administrator_order_is_in_force(administrator, map);
+           (!order->was_typed && administrator_order_is_in_force(administrator, map));
 }
 
 static int plan_and_commit(struct tool *tool, const struct administrator *administrator,
@@ -183,6 +183,7 @@ static void carry_out(struct tool *tool, struct administrator *administrator,
             AWAIT(code = plan_and_commit(tool, administrator, options));
         } else {
             spell(administrator, order, command);
+            administrator->orders.items[administrator->done].was_typed = true;
             AWAIT(code = change_run_stage(tool, options));
         }
     }
