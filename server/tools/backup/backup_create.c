@@ -153,7 +153,7 @@ static void describe_cluster(struct backup_index *index, const struct member_lin
 
 static void report(const struct backup_fetch *fetch, const char *path, bool json) {
     const struct backup_index *index = &fetch->index;
-    uint64_t bytes = backup_index_bytes(index);
+    uint64_t bytes = backup_index_stored_bytes(index);
     if (index->at_risk.count > 0)
         backup_absence_explain(&fetch->attempt->risk, index);
     const char *state = backup_absence_warn(index) ? "complete" : "at risk";

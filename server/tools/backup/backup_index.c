@@ -82,6 +82,25 @@ uint64_t backup_index_bytes(const struct backup_index *index) {
     return bytes;
 }
 
+uint64_t backup_index_stored_bytes(const struct backup_index *index) {
+    uint64_t bytes = backup_index_bytes(index);
+    for (uint32_t i = 0; i < index->checkpoints.count; i++) {
+        const struct backup_checkpoint *last = &index->checkpoints.items[i];
+        char folder[BACKUP_FOLDER_SIZE + sizeof BACKUP_EARLY];
+        (void)snprintf(folder, sizeof folder, "%s" BACKUP_EARLY, last->folder);
+        const struct backup_checkpoint *early = backup_index_checkpoint(index, folder);
+        for (uint32_t j = 0; early != NULL && j < last->files.count; j++) {
+            const struct backup_file *file = &last->files.items[j];
+            const struct backup_file *twin = backup_checkpoint_file(early, file->name);
+            struct file_id id;
+            if (twin != NULL && twin->size == file->size && twin->checksum == file->checksum &&
+                file_parse(file->name, &id) && id.kind == FILE_TABLE)
+                bytes -= file->size;
+        }
+    }
+    return bytes;
+}
+
 void backup_index_deinit(struct backup_index *index) {
     for (uint32_t i = 0; i < index->checkpoints.count; i++) {
         LIST_DEINIT(&index->checkpoints.items[i].files);

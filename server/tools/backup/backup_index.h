@@ -105,6 +105,9 @@ MUST_USE bool backup_index_has_member(const struct backup_index *index, const ch
 struct backup_file *backup_checkpoint_file(const struct backup_checkpoint *checkpoint,
                                            const char *name);
 uint64_t backup_checkpoint_bytes(const struct backup_checkpoint *checkpoint);
+/* Of all checkpoints, as a reader goes through them. */
 uint64_t backup_index_bytes(const struct backup_index *index);
+/* The space that they take: a table in both checkpoints of a member is one file with two names. */
+uint64_t backup_index_stored_bytes(const struct backup_index *index);
 
 #endif

@@ -17,13 +17,14 @@ static json_t *describe(const char *path, const char *state, const struct backup
     if (index->map == NULL)
         return backup;
     const struct map_contents *map = cluster_map_contents(index->map);
-    (void)json_extend(backup, JSON_FIELDS({"cluster", json_of_bytes(map->cluster)},
-                                          {"cluster_id", json_of_text(index->cluster_id)},
-                                          {"began", json_of_count(index->began)},
-                                          {"map_version", json_of_count(map->version)},
-                                          {"members", json_of_count(map->member_count)},
-                                          {"keys", json_of_count(index->keys)},
-                                          {"bytes", json_of_count(backup_index_bytes(index))}));
+    (void)json_extend(backup,
+                      JSON_FIELDS({"cluster", json_of_bytes(map->cluster)},
+                                  {"cluster_id", json_of_text(index->cluster_id)},
+                                  {"began", json_of_count(index->began)},
+                                  {"map_version", json_of_count(map->version)},
+                                  {"members", json_of_count(map->member_count)},
+                                  {"keys", json_of_count(index->keys)},
+                                  {"bytes", json_of_count(backup_index_stored_bytes(index))}));
     return backup_absence_describe(index, backup);
 }
 
@@ -39,7 +40,7 @@ static void print_row(const char *path, const char *state, const struct backup_i
         struct buffer name = {0};
         text_append_quoted(&name, map->cluster, MAP_NAME_MAX);
         printf(" %-19s %7" PRIu32 " %12" PRIu64 " %10s  %.*s", began, map->member_count,
-               index->keys, amount_of_bytes(backup_index_bytes(index)).text, (int)name.size,
+               index->keys, amount_of_bytes(backup_index_stored_bytes(index)).text, (int)name.size,
                (const char *)name.data);
         buffer_deinit(&name);
         backup_absence_print(index);
@@ -127,7 +128,7 @@ int backup_verify(const struct backup_options *options) {
         json_print(describe(is_found ? index.path.text : options->path, state, &index));
     } else if (is_sound) {
         printf("%s: %s, %" PRIu64 " keys, %s", index.path.text, state, index.keys,
-               amount_of_bytes(backup_index_bytes(&index)).text);
+               amount_of_bytes(backup_index_stored_bytes(&index)).text);
         backup_absence_print(&index);
         putchar('\n');
     }

@@ -31,7 +31,10 @@ static bool holds_keys(struct member_links *links) {
 static bool may_write(const struct backup_options *options, struct cluster_clock *clock) {
     struct member_links links;
     bool may = DRIVE(member_links_open(tool, &links, &options->common.access)) &&
-               DRIVE(member_links_connect_all(tool, &links)) && cluster_clock_read(clock, &links);
+               (DRIVE(member_links_connect_all(tool, &links)) ||
+                transfer_say("a restore begins only while all members answer, so nothing was "
+                             "restored: start those that are down")) &&
+               cluster_clock_read(clock, &links);
     if (may && !options->overwrites && holds_keys(&links))
         may = transfer_say("the cluster holds keys already, so nothing was restored: restore into "
                            "an empty one. --overwrite replaces the keys that the backup has and "

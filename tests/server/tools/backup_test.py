@@ -147,6 +147,18 @@ class Backup(BackupTest):
         for words in (("--moved-to", "n1"), ("--node", "n1", "--dir", f"{self.directory}/new")):
             self.assertIn("but this cluster has the id", self.restore(own, *words, code=1))
 
+    def test_its_size_counts_a_file_with_two_names_once(self):
+        """A member with hints has two checkpoints in the backup."""
+        cluster = self.cluster(3)
+        cluster.stop("n3")
+        ask(cluster.port, "SET", "a", os.urandom(100000))
+        wait_until(lambda: any(cluster.info(name)["hints_pending"] != "0" for name in ("n1", "n2")),
+                   "a hint is kept")
+        made = self.create(cluster)
+        files = [os.stat(path) for path in glob.glob(f"{made['path']}/n*/*")]
+        self.assertTrue(any(file.st_nlink == 2 for file in files))
+        self.assertEqual(made["bytes"], sum({file.st_ino: file.st_size for file in files}.values()))
+
     def test_a_slow_backup_is_not_taken_for_an_idle_client(self):
         cluster = self.cluster(1, "timing: {client_idle_timeout: 500ms}\n")
         ask(cluster.port, "SET", "a", os.urandom(600000))

@@ -24,6 +24,13 @@ class SafeRestoreTest(ClusterTest):
         status = self.dunlin("cluster", "status", "--json", "--address", self.new.address)
         return json.loads(status)["keyspaces"][-1]["settings"]
 
+    def test_nothing_is_restored_while_a_member_is_down(self):
+        self.prepare("", "")
+        self.new = self.cluster(3)
+        self.new.kill("n3")
+        self.assertIn("only while all members answer", self.restore("--overwrite", code=1))
+        self.assertEqual(ask(self.new.port, "EXISTS", "key"), 0)
+
     def test_locks_stay_safe_unless_the_operator_says_otherwise(self):
         self.prepare("", keyspace("linearizable: true, survives_flush: true"))
         self.assertRegex(self.restore(), "warning: .* keeps .*linearizable, survives_flush")
