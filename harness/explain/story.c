@@ -96,6 +96,10 @@ static void end_line(struct teller *teller, uint64_t at, const struct fact *fact
         turn = wait;
     }
     enum line_weight weight = story_is_about_verdict(teller, fact) ? LINE_NAMES : LINE_BESIDE;
+    if (fact->kind == FACT_FAULT)
+        weight = LINE_FAULT;
+    if (fact == teller->judged)
+        weight = LINE_TURNS;
     if (turn != NULL)
         append_format(&teller->lines.texts, "     <== %s", turn);
     text_append(&teller->lines.texts, "\n");
@@ -156,8 +160,21 @@ static void tell_write(struct teller *teller, const struct fact *fact) {
         tell_write_end(teller, fact, id);
 }
 
+/* A read is judged by what was acknowledged before it began. */
+static void tell_read_begin(struct teller *teller, const struct fact *fact) {
+    begin_line(teller, fact->at, fact);
+    text_append(&teller->lines.texts, "begins to read ");
+    append_key(teller, fact->key);
+    text_append(&teller->lines.texts, " at ");
+    append_host(teller, fact->other);
+    text_append(&teller->lines.texts, "\n");
+    story_lines_end(&teller->lines, LINE_TURNS);
+}
+
 static void tell_read(struct teller *teller, const struct fact *fact) {
     struct ids ids = ids_of(teller, fact);
+    if (fact == teller->judged && fact->at < fact->until)
+        tell_read_begin(teller, fact);
     begin_line(teller, fact->until, fact);
     /* The history has a connection that could not be made as a read that took no time. */
     if (fact->has_failed && fact->at == fact->until) {
@@ -415,6 +432,18 @@ static void tell_cause(struct teller *teller, const struct harms *harms) {
     story_lines_end(&teller->lines, LINE_TURNS);
 }
 
+/* The oracles judge a reply at the moment at which it arrives. */
+static const struct fact *find_judged(const struct recording *recording,
+                                      const struct subject *subject) {
+    for (uint32_t i = 0; subject->counted == NULL && i < recording->count; i++) {
+        const struct fact *fact = &recording->facts[i];
+        if ((fact->kind == FACT_READ || fact->kind == FACT_WRITE) && fact->key == subject->key &&
+            fact->until == subject->until)
+            return fact;
+    }
+    return NULL;
+}
+
 static void append_subject(const struct recording *recording, struct subject subject,
                            const struct harms *harms, struct buffer *to) {
     struct story_options options = {.key = subject.key, .node = HOST_NONE, .until = subject.until};
@@ -430,6 +459,7 @@ static void append_subject(const struct recording *recording, struct subject sub
                             .options = &options,
                             .points = points,
                             .verdict = &subject,
+                            .judged = find_judged(recording, &subject),
                             .tells_bases = discarded != 0};
     for (uint32_t i = 0; i < recording->count; i++) {
         if (subject_counts_read(&subject, &recording->facts[i]))

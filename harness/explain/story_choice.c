@@ -60,6 +60,8 @@ bool story_tells(const struct teller *teller, const struct fact *fact) {
     bool is_counted = options->subject != NULL && options->subject->counted != NULL;
     if (!is_of_node(fact, options->node))
         return false;
+    if (fact == teller->judged)
+        return true;
     if (options->program_key != NULL)
         return fact->kind == FACT_FAULT || is_of_program_key(teller, fact);
     if (fact->kind == FACT_NOTE && (fact->program != NULL || fact->program_key != 0))
@@ -130,11 +132,13 @@ bool story_is_about_verdict(const struct teller *teller, const struct fact *fact
     case FACT_WRITE:
         return subject_meets(teller->verdict, teller->recording, fact);
     case FACT_NOTE:
+        /* Each update of a counter makes such a note on each replica. */
+        if (fact->claim == CLAIM_BODY && teller->judged != NULL)
+            return false;
         return fact->claim != CLAIM_NONE || teller->has_lost[fact->host];
-    case FACT_FAULT:
-        return teller->verdict->counted != NULL;
     case FACT_MESSAGE:
         return serves_counted_read(teller, fact);
+    case FACT_FAULT:
     case FACT_UP:
     case FACT_DOWN:
     case FACT_TALK:

@@ -25,6 +25,7 @@ struct teller {
     const struct subject *verdict;                /* null: the run is told for another reason */
     const struct request_path *path;              /* not null: only its facts are told */
     const struct fact *counted_read;              /* null: no read stands for a broken bound */
+    const struct fact *judged;                    /* the operation with a wrong reply; or null */
     const struct fact *holds[SCENARIO_NODES_MAX]; /* the latest of each node about the key */
     const struct fact *started[SCENARIO_NODES_MAX];
     bool has_lost[SCENARIO_NODES_MAX]; /* something of the key, and does not serve again yet */

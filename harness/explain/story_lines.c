@@ -82,6 +82,11 @@ static void choose(struct story_lines *lines, uint32_t most) {
         return;
     (void)keep(&lines->lines[lines->count - 1], &room);
     keep_weight(lines, LINE_TURNS, &room);
+    /* A storm has more faults than a story has lines. */
+    uint32_t faults = room / 2;
+    room -= faults;
+    keep_weight(lines, LINE_FAULT, &faults);
+    room += faults;
     uint32_t beside = room / 4;
     room -= beside;
     keep_weight(lines, LINE_NAMES, &room);

@@ -16,6 +16,7 @@ enum line_weight {
     LINE_REPEATED, /* it was said before, and is said again later: only a whole story has it */
     LINE_BESIDE,   /* what happened meanwhile. The nearer to a turn, the sooner it is kept */
     LINE_NAMES,    /* it is about a write that the verdict names */
+    LINE_FAULT,    /* a fault begins or ends */
     LINE_TURNS,    /* here something went wrong */
 };
 

@@ -269,6 +269,31 @@ static void a_long_story_keeps_its_turning_point_and_what_came_right_before(void
     end(&told);
 }
 
+static void a_long_story_keeps_its_fault_and_the_beginning_of_the_failed_read(void **state) {
+    (void)state;
+    enum { MANY = 300 };
+    struct told told;
+    begin(&told);
+    for (uint32_t i = 0; i < MANY; i++) {
+        struct fact note = {.at = (10 + i) * UINT64_C(1000000),
+                            .until = NOT_YET,
+                            .kind = FACT_NOTE,
+                            .level = NOTE_WARNING,
+                            .other = HOST_NONE,
+                            .key = 2,
+                            .text = "stores the counter"};
+        recording_add_about(&told.recording, &note, NULL, 0);
+    }
+    add(&told, 100, FACT_FAULT, HOST_NONE, KEY_NONE, 0);
+    struct fact read = {.at = 200500000, .until = 400000000, .kind = FACT_READ, .key = 2};
+    recording_add_about(&told.recording, &read, NULL, 0);
+    fail_with(&told, (struct violation){.key = named(2)}, 400);
+    assert_true(tells(&told, "[    0.100000] harness > "));
+    assert_true(tells(&told, "[    0.200500] n1 > begins to read k2 at n1\n"));
+    assert_true(tells(&told, " lines more ...\n"));
+    end(&told);
+}
+
 static void the_story_has_the_write_with_which_a_writer_got_its_context(void **state) {
     (void)state;
     struct told told;
@@ -296,6 +321,7 @@ int main(void) {
         cmocka_unit_test(a_node_that_starts_without_a_write_has_lost_it),
         cmocka_unit_test(a_write_that_supersedes_what_its_writer_had_not_seen_is_a_turning_point),
         cmocka_unit_test(of_many_siblings_those_are_told_that_changed),
+        cmocka_unit_test(a_long_story_keeps_its_fault_and_the_beginning_of_the_failed_read),
         cmocka_unit_test(a_long_story_keeps_its_turning_point_and_what_came_right_before),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
