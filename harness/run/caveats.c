@@ -12,7 +12,7 @@ static const struct {
     {FIGURE_REQUESTS_ON_DEAD_CONNECTIONS, "request", "requests",
      "went into a connection that had died in a power loss"},
     {FIGURE_DELETES_LOST_EXCUSED, "acknowledged delete", "acknowledged deletes",
-     "lost (excused: faults destroyed the copies)"},
+     "lost (faults destroyed the copies)"},
     {FIGURE_STALE_READS, "read", "reads", "stale"},
     {FIGURE_STALE_READS_EXCUSED, "stale read", "stale reads",
      "excused (disks had lost too many copies of the write)"},
@@ -88,15 +88,16 @@ bool caveats_exist(const uint64_t figures[FIGURE_COUNT]) {
            caveats_miss_rate(figures) || figures[FIGURE_REQUESTS_UNANSWERED] > 0;
 }
 
+/* It names the cause and calls no loss excused, because a scenario may forbid all of them. */
 static void append_losses(const uint64_t figures[FIGURE_COUNT], struct buffer *to) {
     uint64_t lost = figures[FIGURE_WRITES_LOST], excused = figures[FIGURE_WRITES_LOST_EXCUSED];
     uint64_t unsynced = figures[FIGURE_WRITES_LOST_UNSYNCED];
     const struct {
         uint64_t count;
         const char *why;
-    } parts[] = {{lost - excused, "NOT excused"},
-                 {excused - unsynced, "excused: faults destroyed the disks that held them"},
-                 {unsynced, "excused: the power failed before they were synced"}};
+    } parts[] = {{lost - excused, "NOT explained by a fault"},
+                 {excused - unsynced, "faults destroyed the disks that held them"},
+                 {unsynced, "the power failed before they were synced"}};
     const char *joint = " (";
     append_format(to, "%" PRIu64 " of %" PRIu64 " acknowledged writes lost", lost,
                   figures[FIGURE_WRITES] + figures[FIGURE_KEYS_STORED]);
@@ -105,7 +106,7 @@ static void append_losses(const uint64_t figures[FIGURE_COUNT], struct buffer *t
             continue;
         append_format(to, "%s", joint);
         if (parts[i].count < lost)
-            append_format(to, "%" PRIu64 " ", parts[i].count);
+            append_format(to, "%" PRIu64 ": ", parts[i].count);
         append_format(to, "%s", parts[i].why);
         joint = ", ";
     }

@@ -188,7 +188,7 @@ enum action_trait {
     X(RAISE_VERSION, injector_raise_version, NONE, AT_ONCE | IS_PLANNED | ON_CLUSTER,              \
       "asks to raise the cluster's version")                                                       \
     X(KILL_TOOL, injector_kill_tool, NONE, AT_ONCE | IS_PLANNED | ON_CLUSTER,                      \
-      "dooms one of the operator's next commands")                                                 \
+      "arranges to kill one of the operator's next commands")                                      \
     X(AUDIT, NULL, NONE, AT_ONCE | IS_PLANNED | ON_CLUSTER, "begins an audit of every key")        \
     X(LOSE_REPLY, NULL, NONE, AT_ONCE | IS_PLANNED | ON_CLUSTER, "loses a reply to {from}")        \
     X(REPLACE, change_pair, NONE, AT_ONCE | IS_PLANNED, "asks to replace {from} by {to}")          \

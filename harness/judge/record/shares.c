@@ -60,7 +60,7 @@ void shares_append(const uint64_t figures[FIGURE_COUNT], struct buffer *to) {
     if (figures[FIGURE_VALUES_UNGUARDED] > 0) {
         uint64_t permille = (1000 * figures[FIGURE_VALUES_UNGUARDED] + values - 1) / values;
         append_format(to,
-                      "%s%" PRIu64 ".%" PRIu64 "%% of %" PRIu64 " values could vanish unnoticed",
+                      "%s%" PRIu64 ".%" PRIu64 "%% of %" PRIu64 " values were not checked for loss",
                       to->size == before ? "judged: " : "; ", permille / 10, permille % 10, values);
     }
     if (to->size > before)

@@ -1,7 +1,7 @@
 /* shares: how much of what happened each guarantee was judged on. A share is a pair of figures, so
  * the shares of many runs follow from the sums of their figures.
  *
- *     judged: availability 84% of 312, regular_reads 61% of 90; 0.7% of 150 values could vanish ...
+ *     judged: availability 84% of 312, regular_reads 61% of 90; 0.7% of 150 values were not ...
  *
  *     shares_append(figures, &line);
  */

@@ -315,7 +315,7 @@ const char *run_missing_sample(const struct run *run, enum oracle oracle) {
     case ORACLE_WRITE_ORDER:
         return unless(has_acknowledged(history, is_plain), "SET or DEL after another write");
     case ORACLE_LINEARIZABILITY:
-        return unless(judged[oracle], "reply about a key that was written");
+        return unless(judged[oracle], "read of a key that was written");
     case ORACLE_BALLOTS:
         return unless(judged[oracle], "write of a linearizable key");
     case ORACLE_REMOVED_MEMBERS:

@@ -47,10 +47,10 @@ static void a_loss_is_told_with_its_excuse_and_can_be_forbidden(void **state) {
         const char *scenario, *words;
     } CASES[] = {
         {ONE_WRITE "faults: [{at: 2s, kind: disk_wipe, nodes: all}]\n",
-         "1 of 1 acknowledged writes lost (excused: faults destroyed the disks"},
+         "1 of 1 acknowledged writes lost (faults destroyed the disks"},
         {ONE_WRITE "faults: [{at: 2s, kind: crash, nodes: all, how: power}]\n"
                    "cluster: {keyspace: {dw: 0}, store: {sync: never}}\ndisk: {unsynced: lost}\n",
-         "1 of 1 acknowledged writes lost (excused: the power failed"},
+         "1 of 1 acknowledged writes lost (the power failed"},
         {"clients: [{name: c, count: 1}]\n"
          "operations: [{at: 500ms, client: c1, set: k0}, {at: 2s, client: c1, remove: k0}]\n"
          "faults: [{at: 1s, for: 100ms, kind: disk_snapshot, nodes: all},\n"

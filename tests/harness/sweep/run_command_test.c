@@ -154,11 +154,11 @@ static void a_pass_says_what_was_lost_in_every_form(void **state) {
     assert_int_equal(shell("dunlin-sim run lossy/lossy.yaml --seeds 1..2 --out l --junit l.xml | "
                            "tee l.txt; dunlin-sim merge l | cmp - l.txt"),
                      0);
-    assert_said("acknowledged writes lost (excused: faults destroyed the disks that held them); ");
+    assert_said("acknowledged writes lost (faults destroyed the disks that held them); ");
     assert_said("1 fault did nothing (faults[1], partition: it parts nobody)]");
     assert_said("; 2 faults did nothing\n2 passed, 0 failed\n");
     assert_int_equal(shell("grep -cE '^pass .* requests failed .*  [0-9a-f]{16}$' l.txt; "
-                           "grep -c '<system-out>[1-9].* writes lost (excused' l.xml; "
+                           "grep -c '<system-out>[1-9].* writes lost (faults' l.xml; "
                            "grep -c '\"caveats\": \"[1-9].*\"writes_lost\": [1-9]' l/*.jsonl; "
                            "dunlin-sim merge l --jsonl 2>/dev/null | cmp - l/results.jsonl"),
                      0);

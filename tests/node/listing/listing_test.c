@@ -337,6 +337,7 @@ static void a_flush_that_stops_halfway_says_so(void **state) {
     lose(small_cluster_owner(cluster, "", 4));
     const char *reply = ASK(small_cluster_owner(cluster, "", 0), "FLUSHDB");
     assert_true(begins_with(reply, "-INDOUBT the flush stopped after "));
+    assert_non_null(strstr(reply, " keys and others may remain"));
 }
 
 static void a_flush_outlasts_its_client_and_deletes_that_fail(void **state) {

@@ -98,7 +98,8 @@ static void assert_all_wait_for_hints(struct small_cluster *cluster, uint32_t ta
         if (node == keeper)
             snprintf(why, sizeof why, "n%u keeps hints for n%u", keeper, target);
         else
-            snprintf(why, sizeof why, "n%u keeps hints for others, or has not promised yet",
+            snprintf(why, sizeof why,
+                     "n%u keeps hints for others, or has yet to report its low-water mark",
                      keeper);
         assert_waits_for(cluster, node, why);
     }

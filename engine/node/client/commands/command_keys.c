@@ -107,7 +107,7 @@ void command_put_partial_flush(struct buffer *out, const struct operation_result
     enum { REASON_SHOWN_BYTES = 256 };
     resp_open_error(out, "INDOUBT the flush stopped after ");
     text_append_u64(out, result->cursor);
-    text_append(out, " keys and others remain, so repeat it: ");
+    text_append(out, " keys and others may remain, so repeat it: ");
     resp_append_clean(out, bytes_of_text(result->reason), REASON_SHOWN_BYTES);
     resp_close_error(out);
 }

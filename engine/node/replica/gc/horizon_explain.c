@@ -40,7 +40,7 @@ static void explain_promise(const struct node *node, uint32_t member, struct buf
     else if (is_self(node, member) && node->replica->hints.count > 0)
         explain_hints(node, to);
     else
-        text_append(to, " keeps hints for others, or has not promised yet");
+        text_append(to, " keeps hints for others, or has yet to report its low-water mark");
 }
 
 /* Of another member, only that member knows more. */

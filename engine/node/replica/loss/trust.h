@@ -46,7 +46,7 @@ enum trust_duty { TRUST_READS, TRUST_MOVE, TRUST_WATERMARK };
     X(ONLY_REPLICA, "as the only replica so far")                                                  \
     X(DATA_RETURNS, "to get back what it has lost")                                                \
     X(BROKEN_LOG, "before it votes, because it may have lost the end of its log")                  \
-    X(HINTS_LEAVE, "before a leaving node takes its hints along")                                  \
+    X(HINTS_LEAVE, "before a node leaves that may still store hints")                              \
     /* Only why a dead member is still needed: */                                                  \
     X(RESTARTED, "after a restart that may have cost it writes")                                   \
     X(HINTS_LOST, "after a restart or disk damage, since either may have kept a write as a hint")
