@@ -19,6 +19,8 @@ struct lifecycle {
     struct deadline stop_timer;    /* when requests have had their time to finish */
     LIST_OF(struct leaver) leavers;
     bool is_removed; /* by the map: the node ends */
+    /* Until then, a new client waits behind those that came before the node took any. */
+    bool has_taken_early_clients;
     bool has_dismissed_clients, has_said_farewell;
 };
 

@@ -3,20 +3,33 @@
 #include "engine/node/client/clients.h"
 #include "engine/node/core/core.h"
 #include "engine/node/core/narration.h"
+#include "engine/node/lifecycle.h"
 #include "engine/node/node_switch.h"
 #include "engine/node/peers/peers.h"
 
-/* Links that came early have waited with what they sent. */
-void link_events_take_waiting(struct node *node, enum link_role role) {
+enum { EARLY_CLIENTS_PER_STEP_MAX = 64 };
+
+void link_events_take_early_peers(struct node *node) {
     for (size_t position = 0; link_at(node, position) != NULL; position++) {
         struct node_link *link = link_at(node, position);
-        if (link->closing || link->dialled || link->role != role)
-            continue;
-        if (role == LINK_CLIENT)
-            clients_take(node, link);
-        else
+        if (!link->closing && !link->dialled && link->role == LINK_PEER)
             switch_peer_bytes(node, link, (struct bytes){0});
     }
+}
+
+bool link_events_take_early_clients(struct node *node) {
+    uint32_t taken = 0;
+    for (size_t position = 0; link_at(node, position) != NULL; position++) {
+        struct node_link *link = link_at(node, position);
+        if (link->closing || link->role != LINK_CLIENT || link->session != NULL)
+            continue;
+        if (taken == EARLY_CLIENTS_PER_STEP_MAX ||
+            (taken > 0 && scheduler_step_is_long(&node->scheduler)))
+            return false;
+        clients_take(node, link);
+        taken++;
+    }
+    return true;
 }
 
 void link_events_take_checked(struct node *node) {
@@ -35,7 +48,7 @@ static void accept_link(struct node *node, const struct event *event) {
     if (node->phase == NODE_STOPPING)
         link_close(node, link, CLOSE_STOPPING);
     else if (event->role == LINK_CLIENT)
-        clients_accept(node, link);
+        clients_accept(node, link, !node->lifecycle->has_taken_early_clients);
 }
 
 static void open_link(struct node *node, const struct event *event) {

@@ -13,7 +13,9 @@ struct node;
 /* EVENT_LINK_... */
 void link_events_take(struct node *node, const struct event *event);
 /* Links that came early have waited with what they sent. */
-void link_events_take_waiting(struct node *node, enum link_role role);
+void link_events_take_early_peers(struct node *node);
+/* Takes as many clients as one step should, in the order of their links. False: more wait. */
+bool link_events_take_early_clients(struct node *node);
 /* Greetings whose dial back has ended. */
 void link_events_take_checked(struct node *node);
 /* Sessions end with their links. */

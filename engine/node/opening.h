@@ -9,7 +9,8 @@
  *
  * Clients that come earlier wait with what they have sent, as they do while the store recovers.
  * None gives up so soon. So an operator can restart one node after the other, the next when the
- * last one answers, and never takes away a node that the others still need.
+ * last one answers, and never takes away a node that the others still need. The clients that have
+ * waited are taken over several steps, because there may be thousands.
  */
 #ifndef DUNLIN_NODE_OPENING_H
 #define DUNLIN_NODE_OPENING_H

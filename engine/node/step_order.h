@@ -61,7 +61,7 @@ enum stage {
     ALWAYS(WORKING, save_records(node))                                                            \
     /* The node's own stage changes last, so that the rows above see one stage. */                 \
     WOKEN(REMOVED, SERVING, stop_if_removed(node), node->lifecycle->is_removed)                    \
-    WOKEN(OPENING, SERVING, open_to_clients(node), !node->takes_clients)                           \
+    WOKEN(OPENING, SERVING, open_to_clients(node), is_opening(node))                               \
     WOKEN(OUTDATED, ALIVE, (void)node_start_fail_if_outdated(node), node->peers->protocol.too_new) \
     WOKEN(STOPPING, WORKING | CLOSING, stopping_go_on(node), stopping_has_begun(node))             \
     /* One write of the log takes all that the step has stored. */                                 \

@@ -52,13 +52,13 @@ void clients_refuse_early(struct node *node, struct node_link *link) {
     link_close(node, link, CLOSE_STARTING);
 }
 
-void clients_accept(struct node *node, struct node_link *link) {
+void clients_accept(struct node *node, struct node_link *link, bool must_wait) {
     strangers_make_room(node);
     reserve_accept(node, link);
     node->figures.clients_accepted++;
     if (users_anonymous(&node->clients->users) == NULL)
         strangers_add(node, link);
-    if (node->takes_clients)
+    if (!must_wait)
         clients_take(node, link);
     else
         node_set_session_timer(node, link->id,

@@ -30,8 +30,9 @@ void clients_init(struct node *node);
 void clients_deinit(struct node *node);
 /* The link is gone, and its session with it. */
 void clients_forget(struct node *node, struct node_link *link);
-/* A new one: gets a session once the node takes clients, or is refused when there are too many. */
-void clients_accept(struct node *node, struct node_link *link);
+/* A new one: gets a session, or is refused when there are too many. With `must_wait`, it gets that
+ * from clients_take(). */
+void clients_accept(struct node *node, struct node_link *link, bool must_wait);
 /* Gives it a session, which begins with what the client has sent so far. */
 void clients_take(struct node *node, struct node_link *link);
 /* No more bytes will come. For `silence` before that, none had passed in either direction. */
