@@ -39,8 +39,13 @@ static void lose_keys(struct run *run, struct claims *claims, uint32_t host,
             continue;
         trees->keys[trees->key_count++] = key;
         const struct copy *copy = copy_of(claims, host, key);
-        for (uint32_t i = 0; i < copy->siblings.count; i++)
+        bool is_tombstone = copy->siblings.count > 0;
+        for (uint32_t i = 0; i < copy->siblings.count; i++) {
             copy->siblings.items[i].version->is_hidden = true;
+            is_tombstone &= copy->siblings.items[i].version->deletes;
+        }
+        if (!is_tombstone)
+            truth_note_hidden_value(run->history, host, key);
         truth_note_accident(run->history, host, true, now.nanoseconds);
         /* An accepted value stands for its promise, which no acceptor may lose unnoticed. */
         truth_consensus_note_hidden_key(run->history, key, now.nanoseconds);

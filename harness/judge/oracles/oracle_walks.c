@@ -6,6 +6,7 @@
 #include "harness/judge/record/key_promises.h"
 #include "harness/judge/truth/obstacles.h"
 #include "harness/judge/truth/truth_consensus.h"
+#include "harness/judge/truth/truth_notes.h"
 #include "harness/judge/truth/uptime.h"
 
 #include <stdlib.h>
@@ -144,6 +145,19 @@ static bool has_expired(struct history *history, uint32_t key, uint64_t clock,
     return of_key->deadlines.count > 0;
 }
 
+/* DBSIZE adds up the counts of the Merkle trees. A value that a node has lost without knowing it
+ * stays in them until a scrub, beside the key's next value. If a replica without that loss has to
+ * answer, the trees differ, and the keys are walked. */
+static uint32_t count_left_in_trees(const struct history *history, const struct walk_record *walk,
+                                    uint32_t key) {
+    struct hidden_values hidden = truth_hidden_values(history, key);
+    uint32_t id = history->keys[key].last_write, unasked;
+    if (hidden.nodes > 0 && id != 0 && promises_listing(history, id, walk->begun, &unasked) &&
+        hidden.nodes + unasked < node_set_count(history_owners_of(history, key)))
+        return 0;
+    return hidden.most;
+}
+
 void walk_count(struct history *history, const struct walk_record *walk, uint32_t node,
                 int64_t count, struct instant now) {
     uint32_t least = 0, most = 0;
@@ -162,6 +176,7 @@ void walk_count(struct history *history, const struct walk_record *walk, uint32_
             must_be_met(history, walk, walked->latest) ? walked->latest : 0};
         most += may_have_value(history, key, replacing[0]) &&
                 !has_expired(history, key, clock, replacing);
+        most += count_left_in_trees(history, walk, key);
     }
     if (count < least || count > most)
         history_fail(history, VIOLATION(ORACLE_REGULAR_READS, now),

@@ -37,6 +37,7 @@ struct disk {
     struct disk_fate fate;
     LIST_OF(uint64_t) losses; /* of data, synced or not */
     LIST_OF(struct pause) pauses;
+    LIST_OF(uint32_t) hidden_keys; /* once for each value that it has lost behind its trees */
     uint64_t data_lost_at, replaced_at, power_lost_at;
     uint64_t slow_sync, slow_until; /* how long a fault lets syncs take, and when the last ends */
     bool does_harm, fails_writes;   /* by its settings */
@@ -88,6 +89,7 @@ void truth_disks_destroy(struct truth_disks *disks) {
     for (struct disk *disk = disks->of; disk < disks->of + disks->count; disk++) {
         LIST_DEINIT(&disk->losses);
         LIST_DEINIT(&disk->pauses);
+        LIST_DEINIT(&disk->hidden_keys);
         LIST_DEINIT(&disk->faulty);
     }
     memory_release(disks);
@@ -253,6 +255,23 @@ void truth_note_accident(struct history *history, uint32_t node, bool is_in_tabl
     if (!is_in_table && history->truth.is_real)
         truth_consensus_note_silent_loss(history, node, now);
     truth_consensus_note_loss(history, node, now);
+}
+
+void truth_note_hidden_value(struct history *history, uint32_t node, uint32_t key) {
+    *LIST_ADD(&disk_of(history, node)->hidden_keys) = key;
+}
+
+struct hidden_values truth_hidden_values(const struct history *history, uint32_t key) {
+    struct hidden_values hidden = {0};
+    for (uint32_t node = 0; node < history->truth.disks->count; node++) {
+        const struct disk *disk = disk_of(history, node);
+        uint32_t count = 0;
+        for (uint32_t i = 0; i < disk->hidden_keys.count; i++)
+            count += disk->hidden_keys.items[i] == key;
+        hidden.nodes += count > 0;
+        hidden.most = count > hidden.most ? count : hidden.most;
+    }
+    return hidden;
 }
 
 void truth_note_spoilt_log(struct history *history, uint32_t node, bool has_receipt, uint64_t now) {

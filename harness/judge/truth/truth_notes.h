@@ -68,6 +68,12 @@ void truth_note_disk_settings(struct history *history, uint32_t node,
                               const struct disk_settings *disk, uint64_t now);
 /* The disk has corrupted something. In a table, corruption is always detected. */
 void truth_note_accident(struct history *history, uint32_t node, bool is_in_table, uint64_t now);
+/* The node has lost a value of the key, and its Merkle tree still counts that. */
+void truth_note_hidden_value(struct history *history, uint32_t node, uint32_t key);
+struct hidden_values {
+    uint32_t nodes, most; /* how many nodes have lost some in this way, and the most that one has */
+};
+struct hidden_values truth_hidden_values(const struct history *history, uint32_t key);
 /* The log has lost its end. `has_receipt`: no fault has kept the node from noting each sync. */
 void truth_note_spoilt_log(struct history *history, uint32_t node, bool has_receipt, uint64_t now);
 /* Whether a fault may have left the node's receipt without a record that it has had since then. */
