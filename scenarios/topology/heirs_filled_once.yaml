@@ -1,5 +1,6 @@
 # A member leaves a sloppy keyspace, so all owners compare. The next owners of its partitions fetch
-# about 1,370 keys meanwhile. The links are slow, and no owner is to push these keys beside that.
+# its 1,406 keys meanwhile. The links are slow, and no owner is to push these keys beside that.
+# A few more are synced if anti-entropy meets writes of the preload.
 name: heirs_filled_once
 proves: the keys of a leaver travel once, although all owners compare before it goes
 duration: 9s
@@ -11,7 +12,7 @@ cluster:
   gossip_interval: 100ms
   anti_entropy_interval: 2s
 clients:
-  - {count: 16, nodes: "n1..n3", rate: 8000, start: 200ms, stop: 900ms, keys: 2000, value_size: 400, mix: {set: 1}}
+  - {count: 16, nodes: "n1..n3", preload: true, keys: 1830, value_size: 400}
 faults:
   - {at: 1s, for: 8s, kind: link, from: all, to: all, link: {bandwidth: 100KiB}}
   - {at: 2s..3s, kind: leave, nodes: n4}

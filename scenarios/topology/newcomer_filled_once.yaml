@@ -1,4 +1,4 @@
-# Three owners have each of about 1,830 keys, and the newcomer compares with all of them. It is to
+# Three owners have each of 1,830 keys, and the newcomer compares with all of them. It is to
 # get three quarters of the keys, and 5 % more may move. The links are slow, so the old owners begin
 # exchanges of their own meanwhile.
 name: newcomer_filled_once
@@ -13,7 +13,7 @@ cluster:
   gossip_interval: 100ms
   anti_entropy_interval: 2s
 clients:
-  - {count: 16, nodes: "n1..n3", rate: 8000, start: 200ms, stop: 900ms, keys: 2000, value_size: 400, mix: {set: 1}}
+  - {count: 16, nodes: "n1..n3", preload: true, keys: 1830, value_size: 400}
 faults:
   - {at: 1s, for: 8s, kind: link, from: all, to: all, link: {bandwidth: 100KiB}}
   - {at: 2s..3s, kind: join, nodes: n4}

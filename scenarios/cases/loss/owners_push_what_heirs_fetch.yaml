@@ -5,6 +5,7 @@
 # proof: engine/node/replica/loss/trust_rules.c
 # - state->debt == TRUST_HINTS_LEAVE && state->gap == TRUST_OK
 # + false
+# scenario: topology/heirs_filled_once by figures
 name: owners_push_what_heirs_fetch
 duration: 11ms
 converge_within: 60s

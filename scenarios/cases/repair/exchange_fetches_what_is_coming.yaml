@@ -5,6 +5,7 @@
 # proof: engine/node/repair/anti_entropy_sums.c
 # - if (exchange->set[i] >> 8 == tree)
 # + if (exchange->set[i] >> 8 == ~tree)
+# scenario: topology/newcomer_filled_once by figures
 name: exchange_fetches_what_is_coming
 duration: 11ms
 converge_within: 60s
