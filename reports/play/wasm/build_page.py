@@ -86,6 +86,15 @@ def configure_libraries() -> None:
     (jansson / "jansson_private_config.h").touch()
 
 
+def fix_hiredis() -> None:
+    """Debian 12's patch for CVE-2021-32765 gives createArrayObject() a size_t, but read.c still
+    calls it with an int. WebAssembly traps on a call whose signature differs."""
+    header = OUT / "sources/hiredis/read.h"
+    text, callback = header.read_text(), "(*createArray)(const redisReadTask*, "
+    if callback + "int)" in text:
+        header.write_text(text.replace(callback + "int)", callback + "size_t)"))
+
+
 def compile_engine() -> None:
     flags = dict.fromkeys(reachable_sources(), OWN_FLAGS)
     # emcc takes longer to start than most files take to compile, so its clang is called directly.
@@ -132,5 +141,6 @@ def pack_page() -> None:
 
 
 configure_libraries()
+fix_hiredis()
 compile_engine()
 pack_page()
