@@ -1,7 +1,7 @@
 # A full cache holds each write up, and every sync then takes the same time, whatever it covers.
 # That passed for slow syncs, so the queue could grow until writes ended in doubt.
-# proof: engine/store/log/log_writer.c
-# - log->sync_waited.nanoseconds + took;
+# proof: engine/store/log/sync_timing.c
+# - write.nanoseconds + took;
 # + took;
 # unit test: log_writer_test
 name: full_write_cache_is_no_slow_sync

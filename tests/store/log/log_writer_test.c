@@ -47,7 +47,7 @@ static uint64_t sync_time_after(uint64_t wait_per_round) {
     commit(&bench, 1, 0, FAST);
     for (uint32_t round = 1; round <= 3; round++)
         commit(&bench, 100 * round, wait_per_round * round, SLOW);
-    uint64_t nanoseconds = bench.log.sync_time.nanoseconds;
+    uint64_t nanoseconds = bench.log.sync_timing.least.nanoseconds;
     log_writer_deinit(&bench.log);
     tickets_deinit(&bench.tickets);
     effects_deinit(&bench.effects);
