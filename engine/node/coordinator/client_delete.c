@@ -48,16 +48,31 @@ bool delete_may_be_sent_back(const struct node *node, const struct request *requ
            has_time_for_return(node, request) && write_order_may_restamp(node, request);
 }
 
-/* The owner is then only waiting for a disk, and it alone knows the count. */
-bool delete_has_come_back(struct node *node, const struct request *request) {
+/* The latest timestamp of the key on this node. False if that is not known at once. */
+static bool find_own_timestamp(struct node *node, const struct request *request,
+                               struct timestamp *known) {
     if (!request->put.is_client_delete || !request->round.quorum.self_is_reader)
         return false;
     struct replica_read read = {.key = buffer_bytes(&request->key),
                                 .timestamp_only = true,
                                 .origin = {.kind = ORIGIN_REQUEST, .number = request->number}};
     struct replica_answer answer = replica_read(node, &read);
-    return answer.origin.kind == ORIGIN_REQUEST && answer.status == PEER_OK &&
-           !timestamp_is_later(request->put.at, answer.known);
+    *known = answer.known;
+    return answer.origin.kind == ORIGIN_REQUEST && answer.status == PEER_OK;
+}
+
+/* The owner is then only waiting for a disk, and it alone knows the count. */
+bool delete_has_come_back(struct node *node, const struct request *request) {
+    struct timestamp known;
+    return find_own_timestamp(node, request, &known) && !timestamp_is_later(request->put.at, known);
+}
+
+/* This node has all that the query has found, and the first copy has not come. */
+bool delete_can_count_here(struct node *node, const struct request *request) {
+    struct timestamp known;
+    return find_own_timestamp(node, request, &known) &&
+           timestamp_is_later(request->put.at, known) &&
+           !timestamp_is_later(request->put.latest, known);
 }
 
 /* A second copy may have found the tombstone of the first. Only the replica that has minted the
