@@ -70,17 +70,16 @@ __attribute__((noinline)) static void adapt_limit(const struct credit *credit,
     adapt_base(lane, min_u64(ticket->load - ticket->cost, lane->limit), took);
 }
 
-/* A queue grows with the load. If the first late answers had little before them, and those of the
- * next round trip take just as long behind many, the way has become longer. */
+/* A queue grows with the load. If the first late answer had little before it, and all take just as
+ * long for two more round trips, even behind many, the way has become longer. */
 __attribute__((cold)) static void find_longer_way(struct lane *lane, const struct ticket *ticket,
                                                   uint64_t took) {
-    if (instant_before(ticket->asked_at, lane->busy_since)) {
-        lane->leap = ticket->load < lane->limit / 2 ? took : lane->leap;
-    } else if (ticket->load >= FEW_AHEAD) {
-        if (max_u64(took, lane->leap) - min_u64(took, lane->leap) <= took / 16)
-            set_base(lane, max_u64(lane->base, took / 4 * 3));
-        lane->leap = 0;
-    }
+    bool is_first = instant_before(ticket->asked_at, lane->busy_since);
+    if (max_u64(took, lane->leap) - min_u64(took, lane->leap) > took / 16)
+        lane->leap = is_first && ticket->load < lane->limit / 2 ? took : 0;
+    else if (!is_first && ticket->load >= FEW_AHEAD &&
+             duration_between(lane->busy_since, ticket->asked_at).nanoseconds > took)
+        set_base(lane, max_u64(lane->base, took / 4 * 3));
 }
 
 static inline void learn(const struct credit *credit, const struct ticket *ticket, uint64_t took,
