@@ -227,18 +227,18 @@ static void a_hedged_delete_waits_for_the_count_of_the_owner(void **state) {
     assert_true(small_lines_hear(cluster, outsider, ":1"));
 }
 
-static void a_hedged_delete_succeeds_if_the_owner_stays_silent(void **state) {
+static void a_hedged_delete_has_no_count_if_the_owner_stays_silent(void **state) {
     (void)state;
     uint32_t outsider = delete_through_a_silent_owner();
-    assert_int_equal(small_cluster_reply(cluster, outsider)[0], ':');
+    assert_true(begins_with(small_cluster_reply(cluster, outsider), "-INDOUBT"));
     ASSERT_REPLY(cluster, second, "GET k", "(nil)");
 }
 
-static void a_hedged_delete_succeeds_if_the_owner_dies(void **state) {
+static void a_hedged_delete_has_no_count_if_the_owner_dies(void **state) {
     (void)state;
     uint32_t outsider = delete_through_a_silent_owner();
     small_cluster_stop(cluster, first);
-    assert_int_equal(small_cluster_reply(cluster, outsider)[0], ':');
+    assert_true(begins_with(small_cluster_reply(cluster, outsider), "-INDOUBT"));
     ASSERT_REPLY(cluster, second, "GET k", "(nil)");
 }
 
@@ -288,8 +288,9 @@ int main(void) {
         cmocka_unit_test_teardown(a_delete_needs_neither_the_owner_nor_a_majority, tear_down),
         cmocka_unit_test_teardown(a_delete_counts_the_key_although_its_owner_is_slow, tear_down),
         cmocka_unit_test_teardown(a_hedged_delete_waits_for_the_count_of_the_owner, tear_down),
-        cmocka_unit_test_teardown(a_hedged_delete_succeeds_if_the_owner_stays_silent, tear_down),
-        cmocka_unit_test_teardown(a_hedged_delete_succeeds_if_the_owner_dies, tear_down),
+        cmocka_unit_test_teardown(a_hedged_delete_has_no_count_if_the_owner_stays_silent,
+                                  tear_down),
+        cmocka_unit_test_teardown(a_hedged_delete_has_no_count_if_the_owner_dies, tear_down),
         cmocka_unit_test_teardown(a_hedged_delete_of_an_absent_key_waits_for_no_count, tear_down),
         cmocka_unit_test_teardown(a_delete_counts_only_a_value_that_it_removes, tear_down),
         cmocka_unit_test_teardown(a_delete_beside_a_set_counts_a_key_that_always_had_a_value,
