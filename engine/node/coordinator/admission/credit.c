@@ -71,7 +71,8 @@ __attribute__((noinline)) static void adapt_limit(const struct credit *credit,
 }
 
 /* A queue grows with the load. If the first late answer had little before it, and all take just as
- * long for two more round trips, even behind many, the way has become longer. */
+ * long for two more round trips, even behind many, the way has become longer. Questions that time
+ * out are equal too, and slow syncs may be. */
 __attribute__((cold)) static void find_longer_way(struct lane *lane, const struct ticket *ticket,
                                                   uint64_t took) {
     bool is_first = instant_before(ticket->asked_at, lane->busy_since);
@@ -98,7 +99,7 @@ static inline void learn(const struct credit *credit, const struct ticket *ticke
         lane->busy_until =
             instant_after(now, (struct duration){max_u64(lane->timeout / 2, 2 * lane->threshold)});
     }
-    if (took > lane->threshold && !awaits_slow_syncs(lane))
+    if (took > lane->threshold && took < lane->timeout / 2 && !awaits_slow_syncs(lane))
         find_longer_way(lane, ticket, took);
     if (took > lane->threshold)
         lane->limit = min_u64(lane->limit, max_u64(2 * load, LANE_FIRST));
