@@ -2,6 +2,7 @@
 # proof: engine/node/coordinator/admission/credit.c
 # - lane->limit += cost * parts / PARTS;
 # + (void)cost;
+# unit test: credit_test
 name: credit_grows_on_a_slowed_link
 seed_offset: 8
 duration: 8s

@@ -8,6 +8,7 @@
 # + SESSION_OUTLASTED_PROMISE); trust->peers[member].synced_promise = horizon_least_promise(node);
 # scenario: itself by watermark
 name: base_taken_at_the_end
+seed_offset: 2
 duration: 20s
 converge_within: 120s
 cluster:

@@ -3,12 +3,10 @@
 # proof: engine/node/client/session/admission_queue.c
 # - is_for_credit ? first_after(
 # + false ? first_after(
-# scenario: cases/admission/credit_grows_on_a_slowed_link
 name: command_changes_its_line
-seed_offset: 8
 duration: 8s
 cluster: {nodes: 3, partitions: 8, request_timeout: 2s, keyspace: {n: 3, linearizable: false, dw: 0}}
 clients:
-  - {count: 3, nodes: n1, rate: 100, keys: 1000, timeout: 20s, mix: {set: 1, get: 1, incr: 1}}
+  - {count: 3, nodes: n1, rate: 200, keys: 1000, timeout: 20s, mix: {set: 1, get: 1, incr: 1}}
 faults: [{at: 2s, for: 5s, kind: link, from: n1, to: n2 n3, link: {latency: 150ms}}]
 expect: {figures: [{figure: writes_refused, at_most: 0}]}
