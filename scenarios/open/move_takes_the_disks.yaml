@@ -1,7 +1,8 @@
-# The writes take less than half of the disks' time. Streams never go below 16 MiB a second, which
-# is more than these disks have, so a third of the writes is refused until the move ends.
+# The writes take less than half of the disks' time. Only a node whose own clients' writes queue
+# slows its streams down. n3 has no clients, so it saturates its disk, and writes are refused.
 # fails by: objectives
 name: move_takes_the_disks
+seed_offset: 1
 duration: 20s
 converge_within: 600s
 cluster: {nodes: 4, founders: 3}

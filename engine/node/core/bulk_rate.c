@@ -124,7 +124,10 @@ void bulk_rate_note_work(struct bulk_rate *rate, enum bulk_work work, uint64_t b
     uint64_t credit = duration_of_milliseconds(CREDIT_MILLISECONDS).nanoseconds;
     struct instant from = {
         max_u64(rate->due[work].nanoseconds, now.nanoseconds - min_u64(now.nanoseconds, credit))};
-    rate->due[work] = instant_after(from, duration_of_bytes(bytes, bulk_rate_now(rate)));
+    uint64_t pause = duration_of_bytes(bytes, bulk_rate_now(rate)).nanoseconds;
+    if (work == BULK_REPAIR)
+        pause = max_u64(pause, stream_brake_pause(&rate->brake, bytes, now).nanoseconds);
+    rate->due[work] = instant_after(from, (struct duration){pause});
     rate->round.bytes[work] += bytes;
     pass_time(rate, now);
 }

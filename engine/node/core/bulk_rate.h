@@ -24,7 +24,7 @@
 #ifndef DUNLIN_NODE_BULK_RATE_H
 #define DUNLIN_NODE_BULK_RATE_H
 
-#include "engine/base/units.h"
+#include "engine/node/core/stream_brake.h"
 
 enum bulk_work { BULK_REPAIR, BULK_BACKUP, BULK_GATHERING, BULK_SCRUB, BULK_KINDS };
 
@@ -62,6 +62,7 @@ struct bulk_rate {
     struct instant usual_expires;
     uint32_t calm_rounds; /* in a row near the least rate */
     struct bulk_mean calm_tail;
+    struct stream_brake brake;
 };
 
 static inline uint64_t bulk_rate_now(const struct bulk_rate *rate) {

@@ -1,0 +1,33 @@
+/* stream_brake: holds streams below the least rate of bulk work (bulk_rate.h), on a node whose disk
+ * is too slow for that rate beside its clients' writes. Once a second:
+ *
+ *     writes have stood in a queue    the limit is half of what streams have used
+ *     none has                        it rises by a quarter, until it holds nothing back
+ *
+ * The limit stays above a sixteenth of what streams used without it. So a node that joins still
+ * relieves a cluster that its clients alone overload.
+ *
+ *     stream_brake_note_queue(&brake);
+ *     due = instant_after(due, stream_brake_pause(&brake, bytes, now));
+ */
+#ifndef DUNLIN_NODE_STREAM_BRAKE_H
+#define DUNLIN_NODE_STREAM_BRAKE_H
+
+#include "engine/base/units.h"
+
+/* The zero value holds nothing back. */
+struct stream_brake {
+    uint64_t limit, least; /* bytes a second; 0: none */
+    uint64_t bytes;        /* since `began` */
+    struct instant began;
+    bool has_seen_queue;
+};
+
+static inline void stream_brake_note_queue(struct stream_brake *brake) {
+    brake->has_seen_queue = true;
+}
+
+/* Streams move so many bytes. Returns the least time that this must take. */
+struct duration stream_brake_pause(struct stream_brake *brake, uint64_t bytes, struct instant now);
+
+#endif
