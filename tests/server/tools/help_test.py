@@ -42,6 +42,13 @@ def examples_in(rows):
     return [line.split("  #")[0].strip() for line in block[1].splitlines()] if block else []
 
 
+def with_options(line, options):
+    """These replace the line's own of the same names, because an option takes only one value."""
+    for name in options.split()[::2]:
+        line = re.sub(rf" {name} \S+", "", line)
+    return f"{line} {options}"
+
+
 class HelpTest(ClusterTest):
     def shell(self, line, code=0):
         done = subprocess.run(["bash", "-o", "pipefail", "-c", line], cwd=self.directory,
@@ -157,14 +164,14 @@ class Examples(HelpTest):
         port = adjacent_free_ports(5)
         self.address = f"127.0.0.1:{port}"
         first, *rest = self.take("")
-        self.serve(f"{first.removesuffix('&')} --port {port}", port)
+        self.serve(with_options(first.removesuffix("&"), f"--port {port}"), port)
         for line in rest:
             printed = self.shell(line.replace("-p 7001", f"-p {port + 1}"))
         self.assertIn("apples", printed)
         self.servers.stop()
         for line in self.take("local-cluster"):
             self.shell("rm -rf dunlin-cluster")
-            self.serve(f"{line} --port {port}", port)
+            self.serve(with_options(line, f"--port {port}"), port)
             self.servers.stop()
         self.shell(f"printf 'listen: {self.address}\\n' >etc/dunlin/n1.yaml")
         self.shell("dunlin serve --config etc/dunlin/n1.yaml --found")
@@ -230,7 +237,6 @@ duration: 1s
 cluster: {{nodes: 3}}
 clients: [{{name: web, count: 1, rate: 100}}]
 """
-# The last option of a name counts.
 BUDGETS = {"explore": "--runs 3 --storms 0", "tradeoff": "--n 3 --r 2 --w 2 --seeds 1..1",
            "likelihood": "--runs 10", "shrink": "--seconds 2", "compare": "--seeds 1..2"}
 
@@ -265,7 +271,7 @@ class SimulatorExamples(HelpTest):
                 if command == "dunlin-sim play":  # It serves until it is ended.
                     line = f"read -r _ < <(exec {line}) && kill $! && wait $!"
                 with self.subTest(line):
-                    printed = self.shell(f"{line} {BUDGETS.get(command.split()[-1], '')}")
+                    printed = self.shell(with_options(line, BUDGETS.get(command.split()[-1], "")))
                     if "likelihood" in line:
                         self.assertIn("The greatest jump", printed)
 
