@@ -1,6 +1,6 @@
 # Dunlin: one library per floor of the engine, the simulator and its harness, the server, the tests.
 cmake_minimum_required(VERSION 4.4)
-project(dunlin VERSION 0.9.0 LANGUAGES C)
+project(dunlin VERSION 0.10.0 LANGUAGES C)
 
 if(NOT (CMAKE_C_COMPILER_ID STREQUAL "GNU" AND CMAKE_C_COMPILER_VERSION VERSION_GREATER_EQUAL 16 OR
         CMAKE_C_COMPILER_ID STREQUAL "Clang" AND CMAKE_C_COMPILER_VERSION VERSION_GREATER_EQUAL 22))

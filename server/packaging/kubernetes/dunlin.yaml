@@ -115,7 +115,7 @@ spec:
       containers:
         - name: dunlin
           # Build it from server/packaging/Containerfile, and name your registry here.
-          image: dunlin:0.9
+          image: dunlin:0.10
           command: [dunlin]
           args:
             - serve
