@@ -34,8 +34,18 @@ static uint64_t time_for_sessions(const struct uptime *uptime, struct node_set r
     return (SESSIONS + SESSIONS_PER_NODE * nodes) * longest;
 }
 
+/* On a slow disk, writes may leave streams only a sixteenth of its bandwidth. 0: no limit. */
+static uint64_t least_rate(const struct scenario_cluster *cluster) {
+    uint64_t rate = repair_rate_least(cluster->node.repair_rate);
+    for (uint32_t node = 0; node < cluster->node_count; node++) {
+        uint64_t share = cluster->nodes[node].disk.bandwidth / 16;
+        rate = share > 0 && (rate == 0 || share < rate) ? share : rate;
+    }
+    return rate;
+}
+
 static uint64_t time_to_refill(const struct history *history, const struct ledger *ledger) {
-    uint64_t rate = repair_rate_least(history->scenario->cluster.node.repair_rate), bytes = 0;
+    uint64_t rate = least_rate(&history->scenario->cluster), bytes = 0;
     for (const struct ledger_key *key = ledger->keys; key < ledger->keys + history->key_count;
          key++) {
         for (uint32_t i = 0; i < key->copies.count; i++)
