@@ -1,8 +1,8 @@
 /* stream_brake: holds streams below the least rate of bulk work (bulk_rate.h), on a node whose disk
- * is too slow for that rate beside its clients' writes. Once a second:
+ * is too slow for that rate beside the writes. Four times a second:
  *
  *     writes have stood in a queue    the limit is half of what streams have used
- *     none has                        it rises by a quarter, until it holds nothing back
+ *     none has                        it rises by a sixteenth, until it holds nothing back
  *
  * The limit stays above a sixteenth of what streams used without it. So a node that joins still
  * relieves a cluster that its clients alone overload.

@@ -29,6 +29,8 @@ struct acknowledgement {
 
 /* First in, first out: sequence numbers only grow. */
 struct acknowledgement_queue {
+    struct instant timed_since; /* One item at a time is timed: the first with `timed`. */
+    uint64_t timed;             /* its sequence number; 0: none */
     struct acknowledgement *items;
     size_t first, count, capacity; /* capacity is a power of two */
 };

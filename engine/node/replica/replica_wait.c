@@ -2,6 +2,7 @@
 #include "engine/node/core/core.h"
 #include "engine/node/peers/peers.h"
 #include "engine/node/replica/replica_state.h"
+#include "engine/store/store_turns.h"
 
 enum { QUEUE_CAPACITY_MIN = 64 };
 
@@ -28,6 +29,10 @@ static void enqueue(struct node *node, bool durable, const struct acknowledgemen
           queue->items[(last - 1) & (queue->capacity - 1)].sequence <= item->sequence);
     queue->items[last] = *item;
     queue->count++;
+    if (queue->timed == 0) {
+        queue->timed = item->sequence;
+        queue->timed_since = node->now;
+    }
     module_wake(node, MODULE_ANSWERS);
     if (!durable)
         return;
@@ -79,11 +84,22 @@ static void answer_peer(struct node *node, const struct acknowledgement *item) {
     peer_reply(node, origin->link, &reply);
 }
 
+/* A write may wait for one sync and then for its own. Any longer wait was that of a queue. */
+static void end_timing(struct node *node, struct acknowledgement_queue *queue) {
+    uint64_t waited = duration_between(queue->timed_since, node->now).nanoseconds;
+    uint64_t margin = node->config.request_timeout.nanoseconds / 32;
+    if (waited > margin && waited - margin > 2 * store_sync_time(node->store).nanoseconds)
+        stream_brake_note_queue(&node->scheduler.bulk.brake);
+    queue->timed = 0;
+}
+
 /* Takes out the first item whose sequence number was reached. */
-static bool dequeue(struct acknowledgement_queue *queue, uint64_t watermark,
+static bool dequeue(struct node *node, struct acknowledgement_queue *queue, uint64_t watermark,
                     struct acknowledgement *item) {
     if (queue->count == 0 || queue->items[queue->first].sequence > watermark)
         return false;
+    if (queue->items[queue->first].sequence == queue->timed)
+        end_timing(node, queue);
     *item = queue->items[queue->first];
     queue->first = (queue->first + 1) & (queue->capacity - 1);
     queue->count--;
@@ -113,12 +129,12 @@ static bool take_next(struct node *node, enum answers answers, struct acknowledg
     case ANSWERS_WRITTEN:
         if (store_written(node->store) >= replica->last_sequence)
             replica->log_is_late = false;
-        return dequeue(&replica->written, store_written(node->store), item);
+        return dequeue(node, &replica->written, store_written(node->store), item);
     case ANSWERS_DURABLE:
         /* An answer can start a request whose data is durable already. That request must still hear
          * first that it is written. */
-        return dequeue(&replica->written, store_written(node->store), item) ||
-               dequeue(&replica->durable, store_durable(node->store), item);
+        return dequeue(node, &replica->written, store_written(node->store), item) ||
+               dequeue(node, &replica->durable, store_durable(node->store), item);
     }
     CHECK_UNREACHABLE("answers wait for one of these");
 }

@@ -39,7 +39,7 @@ static void without_a_queue_nothing_is_held_back(void **state) {
 static void a_queue_halves_the_rate_down_to_a_sixteenth(void **state) {
     (void)state;
     struct stream stream = {0};
-    assert_in_range(run(&stream, 2, true), UNBRAKED * 4 / 10, UNBRAKED * 6 / 10);
+    assert_in_range(run(&stream, 1, true), UNBRAKED * 4 / 10, UNBRAKED * 6 / 10);
     assert_in_range(run(&stream, 30, true), UNBRAKED / 17, UNBRAKED / 15);
 }
 
