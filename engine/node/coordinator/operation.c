@@ -37,7 +37,8 @@ static const char *why_busy(struct node *node, struct busy_cause cause) {
     struct buffer text = {0};
     text_append(&text, "node ");
     buffer_append(&text, node->members[cause.member].name);
-    text_append(&text, is_silent ? " does not answer" : " is overloaded");
+    text_append(&text,
+                is_silent ? " does not answer" : " is overloaded, or the link to it is slow");
     return route_keep_reason(node, &text);
 }
 

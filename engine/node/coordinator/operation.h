@@ -98,6 +98,7 @@ struct operation {
     bool may_miss_hints;  /* of a flush's listing: flush_cutoff_may_miss_hints() */
     bool vouches;         /* of a backup: it lacks some members */
     bool from_session; /* A client's command asks for exactly this, unlike for a flush's delete. */
+    bool is_repeat; /* PEER_FLAG_REPEAT */
     struct delete_ending ending; /* of an update */
     struct busy_cause turned_away;
 };

@@ -11,4 +11,4 @@ clients: [{count: 18, rate: 600, start: 2s, value_size: 100, keys: 1, mix: {set:
 expect:
   availability: measured
   marks: [forward_refused]
-  figures: [{figure: writes_in_doubt, at_most: 48}] # 1 % of the flood
+  figures: [{figure: writes_in_doubt, at_most: 0}]

@@ -114,28 +114,29 @@ static struct lane *forward_gate(struct node *node, const struct quorum *plan, u
     return closed;
 }
 
-/* The time of an update includes the replicas that its owner asks, so one lane suffices. */
+/* An update's lane learns of a queue only after several round trips. The updates that this node
+ * owns meet the same queue, so its lanes for writes show it sooner. */
 static struct lane *update_gate(struct node *node, const struct quorum *plan, uint32_t usable,
                                 struct admission_turn turn) {
     uint32_t owner = update_first_owner(node, plan, usable, false);
     if (owner == MEMBER_NONE)
         return NULL;
     struct lane *lane = &admission_lanes(node, plan->keyspace, owner)[LANE_UPDATE];
-    return is_closed(lane, turn) ? lane : NULL;
+    return is_closed(lane, turn) ? lane : replicas_gate(node, plan, usable, LANE_WRITE, turn);
 }
 
 struct lane *admission_gate(struct node *node, struct bytes key, enum admission_need need,
                             struct admission_turn turn) {
-    const struct quorum *plan =
-        route_cache_plan(&node->coordinator->routes, node, keyspace_of(node, key),
-                         partition_of_key(node, key), &QUORUMS_OF_KEYSPACE);
+    const struct quorum *plan = route_cache_plan(
+        &node->coordinator->routes, node, keyspace_of(node, key), partition_of_key(node, key),
+        need == ADMISSION_CONDITION ? &QUORUMS_OF_BALLOT : &QUORUMS_OF_KEYSPACE);
     node->coordinator->credit.sync = store_sync_time(node->store);
     if (plan == NULL)
         return NULL;
     uint32_t usable = route_owners(node, plan, (struct instant){0}) & ~(uint32_t)plan->left_out;
     if (need == ADMISSION_READ)
         return replicas_gate(node, plan, usable, LANE_READ, turn);
-    if (need == ADMISSION_UPDATE || plan->keyspace->config.linearizable)
+    if (need >= ADMISSION_UPDATE || plan->keyspace->config.linearizable)
         return update_gate(node, plan, usable, turn);
     struct lane *lane =
         plan->self_is_owner ? replicas_gate(node, plan, usable, LANE_WRITE, turn) : NULL;

@@ -101,8 +101,9 @@ static inline void learn(const struct credit *credit, const struct ticket *ticke
     }
     if (took > lane->threshold && took < lane->timeout / 2 && !awaits_slow_syncs(lane))
         find_longer_way(lane, ticket, took);
+    /* The lane may have taken far more since, which must not count as credit that was of use. */
     if (took > lane->threshold)
-        lane->limit = min_u64(lane->limit, max_u64(2 * load, LANE_FIRST));
+        lane->limit = min_u64(lane->limit, max_u64(2 * ticket->load, LANE_FIRST));
     if ((is_starting(lane) ? 4 : 2) * load >= lane->limit) /* else the limit has played no part */
         adapt_limit(credit, ticket, took, now);
 }
@@ -132,7 +133,7 @@ uint64_t credit_held(const struct credit *credit) {
 static uint64_t first_limit(const struct lane_path *path, uint32_t kind, struct duration timeout) {
     uint64_t first = kind >= LANE_FORWARD ? LANE_FIRST / 2 : LANE_FIRST;
     if (path->is_far || (kind == LANE_UPDATE && path->asks_far))
-        return 8 * first;
+        return first * min_u64(8, 1 + 16 * path->longest_trip.nanoseconds / timeout.nanoseconds);
     if (kind == LANE_READ)
         return path->is_own ? 4 * first : first;
     bool is_short = timeout.nanoseconds < duration_of_seconds(1).nanoseconds;

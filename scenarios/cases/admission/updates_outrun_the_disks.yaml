@@ -1,8 +1,10 @@
-# Each lane for updates that cross regions begins with credit for 64. All of them together admit far
-# more than the disks can do in a timeout, so the flood's first writes end in doubt.
-# fails by: figures
-name: flood_across_two_regions
-duration: 17s
+# An update's lane learns of a queue only after several round trips. By then a flood had put more
+# before the disks than they could do in a timeout.
+# proof: engine/node/coordinator/admission/admission_gate.c
+# - : replicas_gate(node, plan, usable, LANE_WRITE, turn); }
+# + : NULL; }
+name: updates_outrun_the_disks
+duration: 10s
 converge_within: 600s
 cluster:
   nodes: 6
@@ -14,7 +16,7 @@ network: {datacentres: [{from: east, to: west, link: {latency: 40ms}}]}
 clients:
   - &load {name: before, count: 6, start: 2s, stop: 5s, rate: 95, keys: 100000, value_size: 1000,
            values: random, mix: {setnx: 1}}
-  - {<<: *load, name: flood, start: 5s, stop: 17s, rate: 570}
+  - {<<: *load, name: flood, start: 5s, stop: 10s, rate: 570}
 expect:
   availability: measured
-  figures: [{figure: writes_in_doubt, at_most: 68}] # 1 % of the flood
+  figures: [{figure: writes_in_doubt, at_most: 10}]
