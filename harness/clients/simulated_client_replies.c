@@ -232,6 +232,7 @@ static void take_write(struct client *client, struct bytes reply, bool *failed) 
     (void)snprintf(client->answer, sizeof client->answer, "ok");
     struct write_record *write = &client->history->writes[client->write];
     write->has_found = reply_begins_with(reply, ":1");
+    write->is_uncounted = reply_begins_with(reply, "-INDOUBT the key is deleted");
     if (*failed)
         client_fail_write(client, client->write, sentence_of(reply));
     else if (has_removed_no_element(client->history, write))

@@ -105,6 +105,7 @@ struct write_record {
     bool is_of_flush;     /* so no reply tells whether it has found the key */
     uint64_t spares_from; /* of that: walk_spares_from() */
     bool has_found;       /* its DEL was answered with the count 1 */
+    bool is_uncounted;    /* its DEL got an error that says that the key is deleted */
     bool was_undisturbed; /* a DEL that all of its key's replicas could answer */
     bool is_stored;       /* the run began with it, and no client has sent it */
     bool is_lost;         /* it counts among `writes_lost` */
@@ -148,7 +149,7 @@ struct key_record {
     uint32_t last_write, last_delete, last_open_delete, last_update;
     uint32_t stored_write;                 /* 0: the key began empty, or nobody has used it */
     uint64_t hinted_at, fallback_asked_at; /* when a hint was last stored, or read; 0: never */
-    uint64_t queried_at;                   /* when a strict write last had its timestamp */
+    uint64_t queried_at;                   /* when a strict write or a DEL last had a quorum */
     uint64_t below_floor_at;               /* when something was last minted there; 0: never */
     /* By the clients' clock alone (real_time.h). */
     uint32_t newest_plain, deletes_under_way;

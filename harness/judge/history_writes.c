@@ -191,6 +191,20 @@ static enum operation_end end_of(enum write_outcome outcome) {
                                           : OPERATION_IN_DOUBT;
 }
 
+static void count_success(struct history *history, uint32_t id, const struct write_answer *answer,
+                          struct instant now) {
+    const struct write_record *write = &history->writes[id];
+    history_count(history, write->client, FIGURE_WRITES, 1);
+    if (answer->is_declined)
+        figure_witness_count(history, (struct witness){.figure = FIGURE_WRITES_DECLINED,
+                                                       .client = write->client,
+                                                       .write = id,
+                                                       .at = now.nanoseconds});
+    histogram_add(&history->write_latency[history->client_group[write->client]],
+                  now.nanoseconds - write->begun);
+    applications_end_write(history, id, answer, now);
+}
+
 static void end_write(struct history *history, uint32_t id, enum write_outcome outcome,
                       const struct write_answer *answer, struct instant now) {
     CHECK(id > 0 && id < history->write_count && outcome != WRITE_UNDER_WAY);
@@ -198,9 +212,10 @@ static void end_write(struct history *history, uint32_t id, enum write_outcome o
     CHECK(write->outcome == WRITE_UNDER_WAY);
     truth_guess_fallback(history, write->key, write->begun, now.nanoseconds);
     bool may_have_deleted = outcome == WRITE_ACKNOWLEDGED && write->as_delete != 0;
-    write->outcome = (uint8_t)(answer->is_declined ? WRITE_NOT_WRITTEN
-                               : may_have_deleted  ? WRITE_IN_DOUBT
-                                                   : outcome);
+    write->outcome = (uint8_t)(answer->is_declined   ? WRITE_NOT_WRITTEN
+                               : may_have_deleted    ? WRITE_IN_DOUBT
+                               : write->is_uncounted ? WRITE_ACKNOWLEDGED
+                                                     : outcome);
     write->leaves_deadline = answer->leaves_deadline;
     write->is_declined = answer->is_declined;
     write->met_text =
@@ -223,17 +238,8 @@ static void end_write(struct history *history, uint32_t id, enum write_outcome o
     oracle_counters_end(history, id, answer, now);
     if (write->as_delete != 0)
         end_as_delete(history, write, outcome != WRITE_IN_DOUBT, now);
-    if (outcome != WRITE_ACKNOWLEDGED)
-        return;
-    history_count(history, write->client, FIGURE_WRITES, 1);
-    if (answer->is_declined)
-        figure_witness_count(history, (struct witness){.figure = FIGURE_WRITES_DECLINED,
-                                                       .client = write->client,
-                                                       .write = id,
-                                                       .at = now.nanoseconds});
-    histogram_add(&history->write_latency[history->client_group[write->client]],
-                  now.nanoseconds - write->begun);
-    applications_end_write(history, id, answer, now);
+    if (outcome == WRITE_ACKNOWLEDGED)
+        count_success(history, id, answer, now);
     if (write->outcome != WRITE_ACKNOWLEDGED)
         return;
     write->completed = now.nanoseconds;

@@ -271,7 +271,8 @@ static void check_race(struct history *history, uint32_t id, struct key_model *m
     const struct write_record *write = &history->writes[id];
     struct delete_race *race = &model->race;
     race->is_judged &= write->action == ACTION_REMOVE && write->outcome == WRITE_ACKNOWLEDGED &&
-                       !write->is_of_flush && truth_ballots_since(&history->truth) <= write->begun;
+                       !write->is_uncounted && !write->is_of_flush &&
+                       truth_ballots_since(&history->truth) <= write->begun;
     race->was_disturbed |= !write->was_undisturbed;
     race->found += write->has_found;
     if (!race->is_judged || model->under_way > 1 || race->found == race->had_value ||

@@ -167,6 +167,12 @@ static bool can_check_context(const struct need *need, uint32_t write) {
     return !need->is_sure || !has_context || empty_node_can_check_contexts(&request, need->node);
 }
 
+/* A DEL that has too few replicas for a read is stored all the same, and says so. */
+static bool can_count(const struct need *need, const struct ended_request *request) {
+    return !bytes_start_with(request->why, bytes_of_text("-INDOUBT the key is deleted")) ||
+           hears_enough(need, linked_in_sync(need), 0);
+}
+
 static bool is_met(const struct need *need, const struct ended_request *request) {
     const struct client_group *group = need->group;
     uint64_t named = larger_of(
@@ -179,6 +185,7 @@ static bool is_met(const struct need *need, const struct ended_request *request)
         return can_read(need) &&
                (!request->is_update || (has_coordinator(need) && can_update(need, true)));
     return has_coordinator(need) && can_check_context(need, request->write) &&
+           can_count(need, request) &&
            (request->is_update ? can_update(need, request->is_conditional) : can_put(need));
 }
 
