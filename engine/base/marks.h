@@ -280,6 +280,7 @@
     X(CLIENT_REFUSED_FOR_CLOCK, "a node whose clock stands alone refuses a command")               \
     X(OWNER_DOUBTS_CLOCK, "an owner whose clock agrees with no other passes an update on")         \
     X(UPDATE_BACKDATED, "an update of a value is dated before the writes that it has not seen")    \
+    X(DELETE_HAS_READ, "the query of a DEL has heard as many replicas as a read needs")            \
     X(DELETE_HEARS_TOO_FEW, "a DEL goes on although too few replicas have told a timestamp")       \
     X(DELETE_AWAITS_REPLICA, "fallbacks have a DEL, and it still waits for a replica")             \
     X(DELETE_AWAITS_COUNT, "a hedged DEL is stored, and waits for the first replica's count")      \

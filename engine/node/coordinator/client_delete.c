@@ -10,7 +10,10 @@
  *        unless its value was born after the DEL (revision.h).
  *
  * A ballot that has not seen the tombstone was promised by a majority before that came, so one of
- * the W replicas tells of it. */
+ * the W replicas tells of it.
+ *
+ * The query is also the read behind a count of 0. If it has heard fewer replicas than a read needs,
+ * the DEL is stored all the same, and answers that its count is not known. */
 #include "engine/base/mark.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 #include "engine/node/coordinator/quorum/owner_order.h"
@@ -95,10 +98,23 @@ static bool meets_earlier_writes(const struct quorum_round *round) {
            (quorum_reads_meet_writes(quorum) && quorum_can_read(quorum, answered, 0, NULL));
 }
 
+/* No fallback can say that a key is absent. */
+static bool has_read_quorum(const struct quorum_round *round) {
+    return quorum_can_read(&round->quorum, quorum_round_slots(round, SLOT_ANSWERED), 0, NULL);
+}
+
+static bool may_miss_value(const struct request *request) {
+    return !request->put.ignores_count && !has_read_quorum(&request->round);
+}
+
+static bool has_heard_quorums(const struct request *request) {
+    return meets_earlier_writes(&request->round) && !may_miss_value(request);
+}
+
 /* With a small W, only the owner is sure to know the last ballot. */
 bool delete_has_heard_enough(struct node *node, const struct request *request) {
     const struct quorum_round *round = &request->round;
-    return meets_earlier_writes(round) &&
+    return has_heard_quorums(request) &&
            (quorum_round_slots(round, SLOT_ASKED) & delete_other_owner(node, request)) == 0;
 }
 
@@ -107,7 +123,7 @@ bool delete_has_heard_enough(struct node *node, const struct request *request) {
 static bool has_waited_enough(const struct node *node, const struct request *request) {
     bool is_hedged = node->config.hedge_after.nanoseconds != 0 && request_is_hedged(request);
     return instant_reached(node->now, request_halfway(request)) ||
-           (is_hedged && meets_earlier_writes(&request->round));
+           (is_hedged && has_heard_quorums(request));
 }
 
 /* A DEL that has heard too few may be older than an acknowledged SET. So it may be repeated like
@@ -120,6 +136,9 @@ bool delete_end_query(struct node *node, struct request *request) {
     }
     bool is_ordered = meets_earlier_writes(&request->round);
     MARK_IF(node, !is_ordered, DELETE_HEARS_TOO_FEW);
+    request->put.may_miss_value = may_miss_value(request);
+    MARK_IF(node, has_read_quorum(&request->round), DELETE_HAS_READ,
+            .key = buffer_bytes(&request->key), .number = request->number);
     if (!write_order_end_query(node, request))
         return false;
     request->put.has_heard_too_few = !is_ordered;
@@ -139,6 +158,19 @@ static void encode_steps(const struct node *node, struct timestamp at, struct bu
     update_encode_step(&(struct update_step){.verb = STEP_SET, .deadline = 1}, steps);
 }
 
+static void end_in_doubt(struct node *node, const struct request *request, const char *reason) {
+    struct operation operation = request_operation(request);
+    operation_fail(node, &operation, OPERATION_IN_DOUBT, reason);
+}
+
+/* For a DEL that is stored, and takes no ballot. False if it knows its count. */
+static bool ends_uncounted(struct node *node, const struct request *request) {
+    if (!request->put.may_miss_value || request->write.existed)
+        return false;
+    end_in_doubt(node, request, DELETE_UNCOUNTED);
+    return true;
+}
+
 /* For two seconds after a restart, a replica's blanket outbids every DEL. Such a one stays a sloppy
  * write if its ballot fails. It begins none that must fail, whose promise would leave the key's
  * next DEL in doubt. */
@@ -146,17 +178,15 @@ bool delete_goes_on(struct node *node, const struct request *request) {
     const struct write_state *write = &request->write;
     if (is_count_unknown(request)) {
         MARK(node, DELETE_LOSES_COUNT);
-        struct operation operation = request_operation(request);
-        operation_fail(node, &operation, OPERATION_IN_DOUBT,
-                       "the replica that knows whether the key existed was lost");
+        end_in_doubt(node, request, "the replica that knows whether the key existed was lost");
         return true;
     }
     if (!request->put.is_client_delete || write->outbid == 0)
-        return false;
+        return ends_uncounted(node, request);
     bool is_contested = (write->outbid & PEER_FLAG_CONTESTED) != 0 || write->newer.value != 0;
     struct placement place = placement_of(node, buffer_bytes(&request->key));
     if (!is_contested && loss_stops_key(node, &place))
-        return false;
+        return ends_uncounted(node, request);
     MARK(node, DELETE_TAKES_BALLOT, .key = buffer_bytes(&request->key));
     struct buffer steps = {0};
     encode_steps(node, request->put.at, &steps);
@@ -167,7 +197,8 @@ bool delete_goes_on(struct node *node, const struct request *request) {
     update.ending = (struct delete_ending){.is_set = true,
                                            .is_contested = is_contested,
                                            .may_be_too_old = request->put.has_heard_too_few,
-                                           .has_deleted = write->existed};
+                                           .has_deleted = write->existed,
+                                           .may_miss_value = request->put.may_miss_value};
     if (write_order_client_waits(node, request))
         coordinator_update_within(
             node, &update, duration_of_milliseconds(request_milliseconds_left(node, request)));

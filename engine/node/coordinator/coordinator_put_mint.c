@@ -15,6 +15,7 @@ static void take_minted(struct node *node, struct request *request,
     request->write.existed |= mint->existed;
     request->write.outbid |= mint->outbid;
     request->put.has_company = mint->has_company;
+    request->put.lacks_found_value = request->put.has_found_value && mint->had_nothing_newer;
     put_expose(&request->put);
     write_round_begin(node, request, mint->sequence);
 }

@@ -7,7 +7,7 @@
 struct operation_result operation_failure(struct delete_ending ending, enum operation_status status,
                                           const char *reason) {
     if (ending.is_set && !ending.is_contested)
-        return (struct operation_result){.status = OPERATION_OK, .existed = ending.has_deleted};
+        return operation_deleted(ending.has_deleted, ending.may_miss_value);
     return (struct operation_result){.status = ending.is_set ? OPERATION_IN_DOUBT : status,
                                      .reason = reason};
 }

@@ -60,7 +60,11 @@ struct delete_ending {
     bool is_set;
     bool is_contested; /* The DEL is in doubt unless the update succeeds. */
     bool has_deleted;  /* It has met a live value already. */
+    bool may_miss_value; /* It has heard fewer replicas than a read needs. */
 };
+
+/* The reason of a DEL that is stored, and is in doubt only about its count. */
+#define DELETE_UNCOUNTED "the key is deleted, but it is not known whether it existed"
 
 struct partition_set;
 
@@ -98,6 +102,7 @@ struct operation {
     bool may_miss_hints;  /* of a flush's listing: flush_cutoff_may_miss_hints() */
     bool vouches;         /* of a backup: it lacks some members */
     bool from_session; /* A client's command asks for exactly this, unlike for a flush's delete. */
+    bool ignores_count; /* of a delete: no reply shows whether the key existed */
     struct delete_ending ending; /* of an update */
     struct busy_cause turned_away;
 };
@@ -149,6 +154,17 @@ struct operation_result {
     const struct operation_time *times; /* of a probe */
     uint32_t time_count;
 };
+
+/* Of a DEL that is stored. It says 0 only where a read would have said that the key is absent. */
+static inline struct operation_result operation_deleted(bool existed, bool may_miss_value) {
+    if (!existed && may_miss_value)
+        return (struct operation_result){.status = OPERATION_IN_DOUBT, .reason = DELETE_UNCOUNTED};
+    return (struct operation_result){.status = OPERATION_OK, .existed = existed};
+}
+
+static inline bool operation_is_uncounted(const char *reason) {
+    return reason != NULL && bytes_equal(bytes_of_text(reason), bytes_of_text(DELETE_UNCOUNTED));
+}
 
 void node_submit(struct node *node, const struct operation *operation);
 

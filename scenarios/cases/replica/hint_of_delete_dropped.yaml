@@ -11,7 +11,7 @@
 name: hint_of_delete_dropped
 duration: 2400ms
 converge_within: 60s
-cluster: {nodes: 2, keyspace: {w: 1, dw: 0}, anti_entropy_interval: 0}
+cluster: {nodes: 2, keyspace: {r: 1, w: 1, dw: 0}, anti_entropy_interval: 0}
 network: {connection_timeout: 2s}
 clients:
   - {name: blind, count: 1, key_prefix: "blind:"}

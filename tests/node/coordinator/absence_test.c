@@ -81,6 +81,68 @@ static void a_delete_counts_what_its_own_node_had_missed(void **state) {
     small_cluster_destroy(cluster);
 }
 
+static const char UNCOUNTED[] =
+    "-INDOUBT the key is deleted, but it is not known whether it existed";
+
+/* Only the first node has the keys: the third has missed them, and the second has lost them. */
+static void a_delete_answers_no_zero_where_a_read_is_refused(void **state) {
+    (void)state;
+    struct small_cluster *cluster = small_cluster_running(3, 3, 2, 2, true);
+    small_cluster_crash(cluster, 2, KEEP_WRITTEN);
+    assert_string_equal(
+        small_cluster_ask(cluster, 0, "MSET", "a", "v", "b", "v", "c", "v", "d", "v", NULL), "+OK");
+    small_cluster_crash(cluster, 0, KEEP_WRITTEN);
+    small_cluster_crash(cluster, 1, LOSE_DISK);
+    small_cluster_start(cluster, 1);
+    small_cluster_start(cluster, 2);
+    small_cluster_run(cluster, duration_of_seconds(10));
+    assert_true(is_unavailable(small_cluster_ask(cluster, 2, "EXISTS", "a", NULL)));
+    assert_string_equal(small_cluster_ask(cluster, 2, "DEL", "a", NULL), UNCOUNTED);
+    assert_string_equal(small_cluster_ask(cluster, 1, "EXPIRE", "b", "0", NULL), UNCOUNTED);
+    assert_string_equal(small_cluster_ask(cluster, 2, "UNLINK", "c", "d", NULL),
+                        "-INDOUBT the keys are deleted, but it is not known how many existed");
+    assert_string_equal(small_cluster_ask(cluster, 2, "SET", "e", "v", "PXAT", "1", NULL), "+OK");
+    assert_string_equal(small_cluster_ask(cluster, 2, "SET", "f", "v", NULL), "+OK");
+    assert_string_equal(small_cluster_ask(cluster, 2, "DEL", "f", NULL), ":1");
+    small_cluster_start(cluster, 0);
+    small_cluster_run(cluster, duration_of_seconds(5));
+    assert_string_equal(small_cluster_ask(cluster, 0, "EXISTS", "a", "b", "c", "d", NULL), ":0");
+    small_cluster_destroy(cluster);
+}
+
+static void a_fallback_stores_a_delete_and_does_not_count_it(void **state) {
+    (void)state;
+    struct small_cluster *cluster = create(5, true);
+    uint32_t other = small_cluster_owner(cluster, "k", 4);
+    crash_owner(cluster, 1);
+    assert_string_equal(small_cluster_ask(cluster, other, "DEL", "k", NULL), ":0");
+    crash_owner(cluster, 2);
+    assert_string_equal(small_cluster_ask(cluster, other, "DEL", "k", NULL), UNCOUNTED);
+    assert_string_equal(small_cluster_ask(cluster, other, "SET", "k", "v", NULL), "+OK");
+    assert_string_equal(small_cluster_ask(cluster, other, "DEL", "k", NULL), ":1");
+    small_cluster_destroy(cluster);
+}
+
+/* A read asks all three, so it finds the value. The owner alone is a quorum for the write. */
+static void a_delete_waits_for_the_replica_that_has_shown_the_value(void **state) {
+    (void)state;
+    struct small_cluster *cluster = small_cluster_create(&(struct small_cluster_options){
+        .nodes = 3, .n = 3, .r = 3, .w = 1, .configure = no_repair});
+    small_cluster_start_all(cluster);
+    uint32_t holder = small_cluster_owner(cluster, "k", 2);
+    for (uint32_t place = 0; place < 2; place++)
+        small_cluster_cut(cluster, holder, small_cluster_owner(cluster, "k", place));
+    small_cluster_run(cluster, duration_of_milliseconds(1));
+    assert_string_equal(small_cluster_ask(cluster, holder, "SET", "k", "v", NULL), "+OK");
+    for (uint32_t place = 0; place < 2; place++)
+        small_cluster_join(cluster, holder, small_cluster_owner(cluster, "k", place));
+    small_cluster_run(cluster, duration_of_seconds(5));
+    uint32_t other = small_cluster_owner(cluster, "k", 1);
+    assert_string_equal(small_cluster_ask(cluster, other, "DEL", "k", NULL), ":1");
+    assert_string_equal(small_cluster_ask(cluster, other, "DEL", "k", NULL), ":0");
+    small_cluster_destroy(cluster);
+}
+
 static void small_tables(struct node_config *config) {
     no_repair(config);
     config->store.memtable_bytes = 4096;
@@ -140,6 +202,9 @@ int main(void) {
         cmocka_unit_test(a_stand_in_that_keeps_nothing_says_nothing),
         cmocka_unit_test(what_a_stand_in_keeps_counts_as_an_answer),
         cmocka_unit_test(a_delete_counts_what_its_own_node_had_missed),
+        cmocka_unit_test(a_delete_answers_no_zero_where_a_read_is_refused),
+        cmocka_unit_test(a_fallback_stores_a_delete_and_does_not_count_it),
+        cmocka_unit_test(a_delete_waits_for_the_replica_that_has_shown_the_value),
         cmocka_unit_test(a_node_that_comes_into_doubt_while_it_reads_does_not_answer),
         cmocka_unit_test(a_node_that_comes_into_doubt_while_it_reads_asks_the_others),
     };

@@ -139,6 +139,10 @@ static void reply(struct session *session, const struct call *call) {
         command_note_write(session, gather->failure == OPERATION_OK ? gather->copies : 1);
     if (gather->failure != OPERATION_OK)
         put_failure(out, gather, writes);
+    else if (gather->uncounted > 0 && gather->total > 1)
+        resp_put_error(out, "INDOUBT the keys are deleted, but it is not known how many existed");
+    else if (gather->uncounted > 0)
+        command_put_failure(out, OPERATION_IN_DOUBT, DELETE_UNCOUNTED, writes);
     else
         call->command->put(session, call, NULL, out);
     session->gathered -= gather->values.size;
@@ -259,7 +263,10 @@ void command_gather_take(struct session *session, const struct call *call,
     struct reply_slot *slot = call->slot;
     struct gather *gather = slot->gather;
     gather->finished += 1;
-    if (result->status != OPERATION_OK) {
+    if (result->status == OPERATION_IN_DOUBT && operation_is_uncounted(result->reason)) {
+        gather->succeeded += 1;
+        gather->uncounted += 1;
+    } else if (result->status != OPERATION_OK) {
         take_failure(gather, result);
     } else {
         gather->succeeded += 1;

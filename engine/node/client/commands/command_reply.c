@@ -28,6 +28,10 @@ static const char *begin_of_failure(enum operation_status status, bool writes) {
 
 void command_put_failure(struct buffer *out, enum operation_status status, const char *reason,
                          bool writes) {
+    if (operation_is_uncounted(reason)) {
+        resp_put_error(out, "INDOUBT " DELETE_UNCOUNTED);
+        return;
+    }
     resp_open_error(out, begin_of_failure(status, writes));
     if (reason != NULL && reason[0] != 0) {
         text_append(out, ": ");

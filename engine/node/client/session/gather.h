@@ -31,6 +31,7 @@ struct gather {
     uint32_t submitted;
     uint32_t finished;
     uint32_t succeeded;
+    uint32_t uncounted;            /* deleted keys of which it is not known whether they existed */
     uint64_t counted;              /* keys that existed */
     bool is_submitting;            /* a result that arrives meanwhile must not submit more */
     bool is_too_large;             /* the values are more than a client may be owed */

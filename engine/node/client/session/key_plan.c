@@ -12,6 +12,8 @@ void key_plan_deinit(struct key_plan *plan) {
 }
 
 void key_plan_add(struct key_plan *plan, const struct update_step *step) {
+    if (!plan->is_blind)
+        plan->begins_with_set = step->verb == STEP_SET;
     if (plan->update.size == 0 && update_step_is_blind(step) && !plan->has_calls)
         plan->is_blind = true;
     plan->writes |= update_step_writes(step);
@@ -36,6 +38,7 @@ void key_plan_submit(struct session *session, const struct key_plan *plan, uint6
         operation.kind = outcome->exists ? OPERATION_PUT : OPERATION_DELETE;
         operation.value = key_state_value(outcome);
         operation.deadline = outcome->deadline;
+        operation.ignores_count = plan->begins_with_set;
     } else if (plan->writes) {
         operation.kind = OPERATION_UPDATE;
         operation.value = buffer_bytes(&plan->update);

@@ -26,6 +26,7 @@ struct key_plan {
     struct bytes key; /* borrowed, as are the values of steps */
     struct wall_time now;
     bool is_blind, writes, is_conditional, compares, shows_value;
+    bool begins_with_set;      /* of a blind write: no reply depends on the state before */
     bool has_calls;            /* set before the first step is added */
     struct update_run outcome; /* The result of the steps, if the plan is a blind write. */
     struct buffer update;      /* The encoded steps, if the plan is no blind write. */
