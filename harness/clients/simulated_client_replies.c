@@ -2,6 +2,7 @@
 #include "harness/clients/simulated_client_internal.h"
 
 #include "harness/clients/reply_reader.h"
+#include "harness/judge/claims/decisions.h"
 #include "harness/judge/oracles/oracle.h"
 #include "harness/judge/oracles/oracle_updates.h"
 
@@ -233,6 +234,8 @@ static void take_write(struct client *client, struct bytes reply, bool *failed) 
     struct write_record *write = &client->history->writes[client->write];
     write->has_found = reply_begins_with(reply, ":1");
     write->is_uncounted = reply_begins_with(reply, "-INDOUBT the key is deleted");
+    if (client->action == ACTION_REMOVE && reply_begins_with(reply, ":0"))
+        decisions_check_absence(client->history, client->write, client_now(client));
     if (*failed)
         client_fail_write(client, client->write, sentence_of(reply));
     else if (has_removed_no_element(client->history, write))

@@ -68,6 +68,9 @@ void decisions_check_read(struct decisions *decisions, const struct decision *de
 /* Call this also for a query that cannot be checked, because the map changed in its step. */
 void decisions_note_query(struct decisions *decisions, struct bytes key);
 void decisions_check_query(struct decisions *decisions, const struct decision *decision, uint8_t w);
+void decisions_check_delete_read(struct decisions *decisions, const struct decision *decision);
+/* A client's DEL was answered with the count 0. */
+void decisions_check_absence(struct history *history, uint32_t write, struct instant now);
 /* `steps` are those of the update (engine/data/object/update.h). */
 void decisions_check_update_read(struct decisions *decisions, const struct decision *decision,
                                  struct bytes steps);

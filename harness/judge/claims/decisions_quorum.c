@@ -293,6 +293,30 @@ void decisions_check_query(struct decisions *decisions, const struct decision *d
                replicas_heard(&matter));
 }
 
+void decisions_check_delete_read(struct decisions *decisions, const struct decision *decision) {
+    struct matter matter;
+    if (take_up(decisions, decision, &matter))
+        demand_read(&matter, "has the count for a DEL of", UINT8_MAX, UINT8_MAX, false);
+}
+
+/* The count 0 says that the key was absent, so it needs a quorum like a read. */
+void decisions_check_absence(struct history *history, uint32_t id, struct instant now) {
+    const struct write_record *write = &history->writes[id];
+    const struct key_record *record = &history->keys[write->key];
+    if (!truth_follows_stores(&history->truth) || write->is_update || record->has_ballots ||
+        truth_ballots_since(&history->truth) > write->begun || record->queried_at >= write->begun)
+        return;
+    struct buffer key = {0};
+    history_key_text(history, write->key, &key);
+    history_fail(history,
+                 VIOLATION(ORACLE_QUORUMS, now, .key = named(write->key),
+                           .node = named(write->node), .writes = {id},
+                           .rule = "a DEL answers 0 without a read quorum"),
+                 "DEL #%u of %.*s answers 0, but no read quorum has said that the key was absent",
+                 id, (int)key.size, (const char *)key.data);
+    buffer_deinit(&key);
+}
+
 /* --- updates ---------------------------------------------------------------------------------- */
 
 static bool is_conditional(struct bytes steps) {

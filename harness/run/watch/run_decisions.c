@@ -91,7 +91,7 @@ struct step {
 static void take_answer(const struct step *step, const struct mark_hit *hit) {
     struct decisions *decisions = step->decisions;
     struct decision decision = {.node = step->node, .key = hit->key, .request = hit->number};
-    if (hit->mark == MARK_QUERY_ANSWERED)
+    if (hit->mark == MARK_QUERY_ANSWERED || hit->mark == MARK_DELETE_HAS_READ)
         decisions_note_query(decisions, hit->key);
     if (hit->mark == MARK_REPLICA_ANSWERS)
         decisions_check_replica(decisions, &decision, hit->other, step->was_doubted);
@@ -104,6 +104,8 @@ static void take_answer(const struct step *step, const struct mark_hit *hit) {
                              hit->value);
     else if (hit->mark == MARK_QUERY_ANSWERED)
         decisions_check_query(decisions, &decision, (uint8_t)hit->other);
+    else if (hit->mark == MARK_DELETE_HAS_READ)
+        decisions_check_delete_read(decisions, &decision);
     else if (hit->mark == MARK_UPDATE_HAS_READ)
         decisions_check_update_read(decisions, &decision, hit->value);
     else if (hit->mark == MARK_UPDATE_ACKNOWLEDGED)
