@@ -16,11 +16,12 @@ void injector_note_founding(struct injector *injector, uint32_t node, bool await
                             bool is_founded) {
     injector->nodes[node].awaits_mark = awaits_mark;
     injector->nodes[node].has_mark &= !is_founded;
+    injector->nodes[node].is_confirmed |= is_founded;
 }
 
 /* Release 0.9 founds without a mark. */
 void injector_give_mark(struct injector *injector, uint32_t node, struct node_config *config) {
-    injector->nodes[node].awaits_mark = false;
+    injector->nodes[node].awaits_mark = injector->nodes[node].is_confirmed = false;
     config->lacks_mark = !injector->nodes[node].has_mark && !injector->nodes[node].has_old_program;
     if (!config->lacks_mark)
         truth_note_mark(injector->history, node);

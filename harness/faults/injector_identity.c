@@ -60,11 +60,11 @@ void injector_other_cluster(struct injector *injector, const struct action *acti
 }
 
 /* The old program would found a cluster of its own version, whose keyspaces promise less than those
- * of a scenario without `old_program`. */
+ * of a scenario without `old_program`. A disk counts as empty until a cluster has confirmed it. */
 static bool may_found_old_cluster(const struct injector *injector, uint32_t node) {
     return !scenario_has_old_program(injector->scenario) && !injector->history->truth.is_real &&
            node < injector->scenario->cluster.founder_count &&
-           (injector->nodes[node].has_mark || injector->nodes[node].awaits_mark ||
+           (injector->nodes[node].has_mark || !injector->nodes[node].is_confirmed ||
             world_disk_used(injector->world, node) == 0);
 }
 

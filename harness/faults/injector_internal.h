@@ -90,6 +90,7 @@ struct injector {
         bool was_outdated;            /* that program has refused to run, and was replaced */
         bool awaits_volume;           /* Its disk is absent, and will return. */
         bool has_mark, snapshot_has_mark, awaits_mark; /* injector_founding.c */
+        bool is_confirmed; /* Its last process has served in a founded cluster. */
         bool gives_up;                /* injector_lost_keys.c; and since when it has waited: */
         struct instant waits_since;
         struct known_losses known[TOOLS_THAT_ACCEPT];
