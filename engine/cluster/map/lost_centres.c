@@ -27,6 +27,25 @@ static bool complain(struct buffer *problem, const struct keyspace_config *keysp
     return false;
 }
 
+/* A forced map cannot wait for a lower n or for a new host, so the refusal names other ways. */
+static bool has_hosts(const struct map_contents *draft, const struct keyspace_config *keyspace,
+                      const struct centres *left, struct buffer *problem) {
+    for (const struct centre *centre = left->list; centre < left->list + left->count; centre++) {
+        uint32_t hosts = map_hosts_in(draft, centre->name);
+        if (centre->n <= hosts)
+            continue;
+        text_append(problem, "keyspace ");
+        text_append_quoted(problem, keyspace->name, MAP_NAME_MAX);
+        text_append(problem, ": ");
+        centres_complain(problem, centre, hosts);
+        text_append(problem, ". Start a lost node there again, if need be on an empty disk, and "
+                             "leave its name out; or stop the rest of that data centre, and give "
+                             "it up with --datacentre");
+        return false;
+    }
+    return true;
+}
+
 /* Keyspaces of one class that name data centres name the same ones, and so stay together. Only a
  * plain n can part from them, and needs a class of its own then. False when none does. */
 static bool keep_one_in_its_class(struct map_contents *draft) {
@@ -66,6 +85,8 @@ bool lost_centres_drop(struct map_contents *draft, struct bytes heir, bool *has_
     for (uint32_t i = 0; i < count; i++) {
         struct keyspace_config keyspace = targets[i];
         struct centres left = centres_left(draft, &keyspace, heir);
+        if (!has_hosts(draft, &keyspace, &left, problem))
+            return false;
         if (centres_equal(&left, &keyspace.centres))
             continue;
         if (left.count == 0)

@@ -17,7 +17,7 @@
 #include "engine/cluster/map/cluster_map.h"
 
 /* The draft has the lost members' standing. `heir` is a data centre, or empty. False when a
- * keyspace would be left without a replica. */
+ * keyspace would be left without a replica, or with too few hosts in a data centre. */
 MUST_USE bool lost_centres_drop(struct map_contents *draft, struct bytes heir, bool *has_dropped,
                                 struct buffer *problem);
 

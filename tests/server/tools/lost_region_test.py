@@ -60,8 +60,20 @@ class LostRegionTest(ClusterTest):
         self.nodes.launch("n1")
         wait_until(lambda: "was removed from the cluster" in self.nodes.log("n1"), "n1 is refused")
 
+    def test_a_refusal_for_too_few_hosts_names_a_step_that_works(self):
+        self.begin(SETTINGS)
+        self.nodes.kill(*EAST, "n5")
+        words = "--datacentre", "east", "--accept-loss"
+        self.assertIn("only 1 host in data centre west, for 2 replicas. Start a lost node there "
+                      "again, if need be on an empty disk", self.give_up("n5", *words, code=1))
+        self.start_empty("n5")
+        self.assertIn("the map can change again", self.give_up(*words))
+
     def lose_the_east_and_disks(self, *names):
         self.nodes.kill(*EAST, *names)
+        self.start_empty(*names)
+
+    def start_empty(self, *names):
         for name in names:
             shutil.rmtree(self.nodes.data(name))
             self.nodes.launch(name)
