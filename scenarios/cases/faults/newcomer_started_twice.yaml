@@ -3,6 +3,7 @@
 # proof: harness/faults/injector.c
 # - injector->meant_down[node] || world_host_is_up(injector->world, node)
 # + injector->meant_down[node]
+# unit test: injector_test
 name: newcomer_started_twice
 duration: 1481ms
 converge_within: 180s

@@ -2,6 +2,7 @@
 # proof: harness/run/watch/run_decisions.c
 # - decisions_note_query(decisions, hit->key);
 # + if (!step->has_new_map) decisions_note_query(decisions, hit->key);
+# unit test: run_decisions_test
 name: query_beside_a_failing_log
 seed_offset: 639342
 duration: 358ms

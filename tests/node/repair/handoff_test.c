@@ -4,6 +4,7 @@
 #include "engine/base/prng.h"
 #include "engine/data/object/object.h"
 #include "engine/node/repair/repair.h"
+#include "engine/node/replica/hints.h"
 #include "tests/node/support/whole/puppet.h"
 
 #include <setjmp.h>
@@ -38,6 +39,11 @@ static void with_small_cache(struct node_config *config) {
     config->store.memtable_bytes = 1024;
     config->store.block_bytes = 256;
     config->store.cache_bytes = 1024;
+}
+
+static void without_cache(struct node_config *config) {
+    with_small_cache(config);
+    config->store.cache_bytes = 1;
 }
 
 /* Nothing waits for a block, so more waits for room. */
@@ -130,37 +136,113 @@ static void take_step(struct fixture *fixture) {
     small_cluster_run(fixture->cluster, duration_of_milliseconds(prng_below(&fixture->prng, 4)));
 }
 
+static void begin(struct fixture *fixture, uint64_t seed, void (*configure)(struct node_config *)) {
+    *fixture = (struct fixture){.owner = {.twist = put_off, .context = fixture}};
+    prng_init(&fixture->prng, seed, 0);
+    fixture->cluster = small_cluster_create(&(struct small_cluster_options){
+        .nodes = 3, .n = 3, .r = 1, .w = 1, .configure = configure});
+    puppet_play(&fixture->writer, fixture->cluster, 1);
+    puppet_play(&fixture->owner, fixture->cluster, 2);
+    small_cluster_start(fixture->cluster, 0);
+    small_cluster_run(fixture->cluster, duration_of_seconds(1));
+    fixture->link = puppet_dial(&fixture->writer, 0);
+}
+
+static void end(struct fixture *fixture) {
+    LIST_DEINIT(&fixture->unanswered);
+    puppet_end(&fixture->writer);
+    puppet_end(&fixture->owner);
+    small_cluster_destroy(fixture->cluster);
+}
+
 static void a_hint_goes_when_its_owner_has_all_of_it_and_not_before(void **state) {
     (void)state;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
-        struct fixture fixture = {.owner = {.twist = put_off, .context = &fixture}};
-        prng_init(&fixture.prng, seed, 0);
-        fixture.cluster = small_cluster_create(&(struct small_cluster_options){
-            .nodes = 3,
-            .n = 3,
-            .r = 1,
-            .w = 1,
-            .configure = seed % 2 == 0 ? with_small_cache : with_large_cache});
-        puppet_play(&fixture.writer, fixture.cluster, 1);
-        puppet_play(&fixture.owner, fixture.cluster, 2);
-        small_cluster_start(fixture.cluster, 0);
-        small_cluster_run(fixture.cluster, duration_of_seconds(1));
-        fixture.link = puppet_dial(&fixture.writer, 0);
+        struct fixture fixture;
+        begin(&fixture, seed, seed % 2 == 0 ? with_small_cache : with_large_cache);
         for (uint32_t step = 1; step <= STEPS; step++) {
             take_step(&fixture);
             if (step % 150 == 0)
                 answer_all(&fixture);
         }
-        LIST_DEINIT(&fixture.unanswered);
-        puppet_end(&fixture.writer);
-        puppet_end(&fixture.owner);
-        small_cluster_destroy(fixture.cluster);
+        end(&fixture);
     }
+}
+
+/* Ordinary keys, which move what was stored before into tables. */
+static void write_filler(struct fixture *fixture, uint32_t first, uint32_t count) {
+    static struct object object;
+    for (uint32_t i = first; i < first + count; i++) {
+        char key[24];
+        (void)snprintf(key, sizeof key, "filler%u", i);
+        struct object_write write = {
+            .counter = 1, .value = bytes_of_text("v"), .at = {1}, .blind = true};
+        struct peer_message message = {.kind = PEER_WRITE, .request = 1, .key = bytes_of_text(key)};
+        struct buffer payload = {0};
+        object_clear(&object);
+        assert_int_equal(object_write(&object, ACTOR, NULL, &write, &message.dot), OBJECT_OK);
+        object_encode(&object, &payload);
+        message.payload = buffer_bytes(&payload);
+        puppet_says(&fixture->writer, 0, fixture->link, &message);
+        buffer_deinit(&payload);
+        small_cluster_run(fixture->cluster, duration_of_milliseconds(1));
+    }
+}
+
+/* Begins a pass for a hint that is counted and lost, as after damage. True when the pass has gone
+ * by some delivered hints, and waits for a disk that is held. */
+static bool stop_in_mid_pass(struct fixture *fixture) {
+    enum { PREFIX_BYTES = 9, EVENTS_MAX = 100 };
+    struct node *node = small_cluster_node(fixture->cluster, 0);
+    uint32_t owner = 0;
+    while (node->member_ids[owner] != hash64(bytes_of_text("n2")))
+        owner++;
+    small_cluster_hold_disk(fixture->cluster, 0, true);
+    hints_count(node, owner, 0, 1);
+    handoff_kick(node, owner);
+    /* This step tells the host of the new timer. */
+    (void)small_cluster_ask(fixture->cluster, 0, "PING", NULL);
+    small_cluster_run(fixture->cluster, duration_of_milliseconds(200));
+    small_cluster_hold_disk(fixture->cluster, 0, false);
+    for (uint32_t i = 0; i < EVENTS_MAX; i++) {
+        if (store_scan_position(node->store, handoff_waiter(node, owner, NULL)).size >
+            PREFIX_BYTES) {
+            small_cluster_hold_disk(fixture->cluster, 0, true);
+            return true;
+        }
+        small_cluster_run_events(fixture->cluster, 1);
+    }
+    return false;
+}
+
+/* The new hint may be stored in a place that the pass has gone by. */
+static void a_pass_that_finds_none_does_not_forget_a_hint_that_came_meanwhile(void **state) {
+    (void)state;
+    enum { ROUNDS = 80 };
+    uint32_t stopped = 0;
+    for (uint32_t round = 1; round <= ROUNDS; round++) {
+        struct fixture fixture;
+        begin(&fixture, round, without_cache);
+        for (uint32_t i = 0; i < KEYS; i++) {
+            write_hint(&fixture);
+            small_cluster_run(fixture.cluster, duration_of_milliseconds(1));
+        }
+        write_filler(&fixture, 0, 4 * KEYS);
+        answer_all(&fixture);
+        write_filler(&fixture, 4 * KEYS, round % 20);
+        stopped += stop_in_mid_pass(&fixture);
+        write_hint(&fixture);
+        small_cluster_run(fixture.cluster, duration_of_milliseconds(1));
+        answer_all(&fixture);
+        end(&fixture);
+    }
+    assert_true(stopped >= ROUNDS / 10);
 }
 
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_hint_goes_when_its_owner_has_all_of_it_and_not_before),
+        cmocka_unit_test(a_pass_that_finds_none_does_not_forget_a_hint_that_came_meanwhile),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
