@@ -1,8 +1,8 @@
 # An update's lane learns of a queue only after several round trips. By then a flood had put more
 # before the disks than they could do in a timeout.
 # proof: engine/node/coordinator/admission/admission_gate.c
-# - : replicas_gate(node, plan, usable, LANE_WRITE, turn); }
-# + : NULL; }
+# - lane_is_idle(lane, node->now) ? NULL : lane;
+# + true ? NULL : lane;
 name: updates_outrun_the_disks
 duration: 10s
 converge_within: 600s

@@ -122,7 +122,10 @@ static struct lane *update_gate(struct node *node, const struct quorum *plan, ui
     if (owner == MEMBER_NONE)
         return NULL;
     struct lane *lane = &admission_lanes(node, plan->keyspace, owner)[LANE_UPDATE];
-    return is_closed(lane, turn) ? lane : replicas_gate(node, plan, usable, LANE_WRITE, turn);
+    if (is_closed(lane, turn))
+        return lane;
+    lane = replicas_gate(node, plan, usable, LANE_WRITE, turn);
+    return lane == NULL || lane_is_idle(lane, node->now) ? NULL : lane;
 }
 
 struct lane *admission_gate(struct node *node, struct bytes key, enum admission_need need,
