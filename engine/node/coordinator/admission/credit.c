@@ -101,9 +101,10 @@ static inline void learn(const struct credit *credit, const struct ticket *ticke
     }
     if (took > lane->threshold && took < lane->timeout / 2 && !awaits_slow_syncs(lane))
         find_longer_way(lane, ticket, took);
-    /* The lane may have taken far more since, which must not count as credit that was of use. */
+    /* A flood has taken far more since that question. But the first of a batch had little ahead. */
+    uint64_t useful = max_u64(2 * ticket->load, lane->held / 2);
     if (took > lane->threshold)
-        lane->limit = min_u64(lane->limit, max_u64(2 * ticket->load, LANE_FIRST));
+        lane->limit = min_u64(lane->limit, max_u64(useful, LANE_FIRST));
     if ((is_starting(lane) ? 4 : 2) * load >= lane->limit) /* else the limit has played no part */
         adapt_limit(credit, ticket, took, now);
 }

@@ -134,7 +134,8 @@ static void distance_does_not_limit_the_rate(void **state) {
     struct model *model = *state;
     model->service = 1;
     model->latency = 400;
-    add_user(model, (struct lane_path){.trip = duration_of_milliseconds(400), .is_far = true});
+    struct duration trip = duration_of_milliseconds(400);
+    add_user(model, (struct lane_path){.trip = trip, .longest_trip = trip, .is_far = true});
     run(model, 2000);
     run(model, 5000);
     assert_in_range(model->users[0].answers, 4999, 5001);
