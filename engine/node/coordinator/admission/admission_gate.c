@@ -115,7 +115,7 @@ static struct lane *forward_gate(struct node *node, const struct quorum *plan, u
 }
 
 /* An update's lane learns of a queue only after several round trips. The updates that this node
- * owns meet the same queue, so its lanes for writes show it sooner. */
+ * owns meet the same queue, so its lanes for writes show it sooner, unless slow syncs delay both. */
 static struct lane *update_gate(struct node *node, const struct quorum *plan, uint32_t usable,
                                 struct admission_turn turn) {
     uint32_t owner = update_first_owner(node, plan, usable, false);
@@ -125,7 +125,7 @@ static struct lane *update_gate(struct node *node, const struct quorum *plan, ui
     if (is_closed(lane, turn))
         return lane;
     lane = replicas_gate(node, plan, usable, LANE_WRITE, turn);
-    return lane == NULL || lane_is_idle(lane, node->now) ? NULL : lane;
+    return lane == NULL || lane->syncs_slowly || lane_is_idle(lane, node->now) ? NULL : lane;
 }
 
 struct lane *admission_gate(struct node *node, struct bytes key, enum admission_need need,

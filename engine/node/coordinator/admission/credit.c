@@ -101,8 +101,9 @@ static inline void learn(const struct credit *credit, const struct ticket *ticke
     }
     if (took > lane->threshold && took < lane->timeout / 2 && !awaits_slow_syncs(lane))
         find_longer_way(lane, ticket, took);
-    /* A flood has taken far more since that question. But the first of a batch had little ahead. */
-    uint64_t useful = max_u64(2 * ticket->load, lane->held / 2);
+    /* A flood has taken far more since that question. But the first of a batch had little ahead,
+     * and slow syncs make every answer part of a large batch. */
+    uint64_t useful = lane->syncs_slowly ? 2 * load : max_u64(2 * ticket->load, lane->held / 2);
     if (took > lane->threshold)
         lane->limit = min_u64(lane->limit, max_u64(useful, LANE_FIRST));
     if ((is_starting(lane) ? 4 : 2) * load >= lane->limit) /* else the limit has played no part */
