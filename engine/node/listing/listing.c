@@ -435,6 +435,7 @@ void listing_begin(struct node *node, const struct operation *operation) {
         operation_fail(node, operation, OPERATION_BUSY, "too many requests are under way");
         return;
     }
+    admission_ask(node, request, node->self, LANE_WALK, request->number);
     struct listing *listing = request->listing;
     listing->slot_count = node->member_places;
     listing->slots = memory_allocate_zeroed(listing->slot_count, sizeof *listing->slots);

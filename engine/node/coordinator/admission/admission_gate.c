@@ -130,6 +130,10 @@ static struct lane *update_gate(struct node *node, const struct quorum *plan, ui
 
 struct lane *admission_gate(struct node *node, struct bytes key, enum admission_need need,
                             struct admission_turn turn) {
+    if (need == ADMISSION_WALK) {
+        struct lane *own = &admission_lanes(node, keyspace_of(node, key), node->self)[LANE_WALK];
+        return is_closed(own, turn) ? own : NULL;
+    }
     const struct quorum *plan = route_cache_plan(
         &node->coordinator->routes, node, keyspace_of(node, key), partition_of_key(node, key),
         need == ADMISSION_CONDITION ? &QUORUMS_OF_BALLOT : &QUORUMS_OF_KEYSPACE);

@@ -20,8 +20,9 @@
 #include "engine/base/min_max.h"
 #include "engine/node/core/node_config.h"
 
-/* The replica answers the first two by itself. For the others it coordinates. */
-enum lane_kind { LANE_READ, LANE_WRITE, LANE_FORWARD, LANE_UPDATE, LANE_KINDS };
+/* The replica answers the first two by itself. For the others it coordinates. Only this node's own
+ * lane for walks is used: a page of SCAN or its kin asks all members. */
+enum lane_kind { LANE_READ, LANE_WRITE, LANE_FORWARD, LANE_UPDATE, LANE_WALK, LANE_KINDS };
 
 /* Credit counts bytes. A request costs one unit, and the bytes of its value. */
 enum { LANE_UNIT = 4096, LANE_FLOOR = 2 * LANE_UNIT, LANE_FIRST = 16 * LANE_UNIT };
