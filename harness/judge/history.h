@@ -89,6 +89,7 @@ struct write_record {
     uint8_t owners; /* of the key, when only they may acknowledge; 0: others may stand in */
     bool deletes, blind;
     bool is_rewritten;    /* by a script that set its deadline: a context may lack that write */
+    uint64_t rewritten_from, rewritten_at; /* when that first happened, and last; 0: never */
     bool is_repeated;     /* a context that has seen it may not cover its second copy */
     bool adrift;          /* its client gave up, and the node has not heard of it yet */
     bool is_update;       /* an owner reads first, and then draws the timestamp */
@@ -418,6 +419,10 @@ bool history_came_before(const struct history *history, uint32_t earlier, uint32
 uint64_t history_ballot_lead(const struct history *history);
 /* Writes that were begun after this come after the plain write, whatever any clock has said. */
 uint64_t history_reach(const struct history *history, uint32_t id);
+/* When the write's value has got its last timestamp. A script that sets the deadline of a text is a
+ * conditional write, and stores the value again. A strict SET is never repeated, so it can lose to
+ * that (`atomicity: best_effort`). */
+uint64_t history_dated_by(const struct history *history, const struct write_record *write);
 /* A tombstone does not say which client's delete it is. When it is first seen, that delete is under
  * way or in doubt; where several are, it is the one that was given to this node. 0: not known. */
 uint32_t history_guess_delete(const struct history *history, uint32_t key, uint32_t host);

@@ -164,7 +164,12 @@ static void look_for_repeat(struct history *history, const struct version *versi
         if (older->write != version->write || older->at.value == version->at.value)
             continue;
         ledger_note_repeat(history, version->write);
-        history->writes[version->write].is_rewritten |= is_of_ballot;
+        struct write_record *write = &history->writes[version->write];
+        if (!is_of_ballot)
+            continue;
+        write->rewritten_from = write->is_rewritten ? write->rewritten_from : version->minted_at;
+        write->rewritten_at = version->minted_at;
+        write->is_rewritten = true;
     }
 }
 

@@ -55,7 +55,7 @@ static void reach_superseded(struct reached *reached, uint32_t id, uint64_t unti
     if (!write_replaces_earlier(history, write))
         return;
     uint64_t blind_reach = history_reach(history, id),
-             blind_end = write->adrift ? UINT64_MAX : write->ended;
+             blind_end = write->adrift ? UINT64_MAX : history_dated_by(history, write);
     reached->blind_reach = later(reached->blind_reach, blind_reach < until ? blind_reach : until);
     reached->blind_end = later(reached->blind_end, blind_end < until ? blind_end : until);
 }

@@ -80,6 +80,11 @@ static bool take_write(struct key_operations *of, const struct logged_operation 
     return is_plain(write) || write->deletes;
 }
 
+/* Once a script has stored the value again, a read of it returns that conditional write. */
+static bool shows_plain(const struct write_record *write, uint64_t ended) {
+    return is_plain(write) && (write->rewritten_from == 0 || ended < write->rewritten_from);
+}
+
 /* A read that asks for a smaller quorum gives the guarantee up. */
 static bool take_read(const struct key_operations *of, const struct logged_operation *operation,
                       struct ordered_command *judged) {
@@ -95,7 +100,8 @@ static bool take_read(const struct key_operations *of, const struct logged_opera
            operation->id_count <= 1 &&
            (history_demands(history, ORACLE_LINEARIZABILITY) || !promises_less(history, &read)) &&
            (id == 0 ? operation->ended < of->dated_at
-                    : id < history->write_count && is_plain(&history->writes[id]));
+                    : id < history->write_count &&
+                          shows_plain(&history->writes[id], operation->ended));
 }
 
 /* Fills in of->judged, and returns with how many operations. */

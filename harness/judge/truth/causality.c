@@ -3,6 +3,7 @@
 
 #include "engine/base/min_max.h"
 #include "engine/data/object/causal.h"
+#include "harness/judge/record/key_promises.h"
 #include "harness/judge/truth/truth_consensus.h"
 #include "harness/judge/truth/uptime.h"
 
@@ -126,12 +127,18 @@ static bool is_spared_by(const struct history *history, const struct write_recor
            truth_clock_skew(history, WHOLE_RUN) < duration_of_seconds(10).nanoseconds;
 }
 
+uint64_t history_dated_by(const struct history *history, const struct write_record *write) {
+    if (write->rewritten_at <= write->ended || history->keys[write->key].has_ballots)
+        return write->ended;
+    return promises_least_keyspace(history, write->key).strict ? write->rewritten_at : write->ended;
+}
+
 bool history_came_before(const struct history *history, uint32_t earlier, uint32_t later) {
     const struct write_record *first = &history->writes[earlier];
     const struct write_record *second = &history->writes[later];
     if (is_spared_by(history, first, second))
         return true;
-    return first->ended < second->begun && !first->adrift &&
+    return history_dated_by(history, first) < second->begun && !first->adrift &&
            (second->begun > history_reach(history, earlier) ||
             second->begun - first->ended > disorder(history, earlier, later));
 }
