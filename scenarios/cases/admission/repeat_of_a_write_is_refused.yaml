@@ -1,5 +1,5 @@
-# Writes of a hot key are overtaken and repeated. A busy replica refused the repeat like a new write,
-# which left the stored first copy in doubt.
+# Writes of a hot key are overtaken and repeated. A busy replica refused the repeat like a new
+# write, which left the stored first copy in doubt.
 # proof: engine/node/coordinator/coordinator.c
 # - (!operation->is_repeat &&
 # + (true &&

@@ -202,6 +202,23 @@ static void a_delete_that_hears_too_few_leaves_no_lock_unsaid(void **state) {
     }
 }
 
+static void a_delete_before_a_set_counts_what_its_node_has_missed(void **state) {
+    (void)state;
+    start(2);
+    small_cluster_stall(cluster, first, third, true);
+    small_cluster_stall(cluster, second, third, true);
+    ASSERT_REPLY(cluster, first, "SET k old", "+OK");
+    small_cluster_stall(cluster, second, third, false);
+    ASSERT_REPLY(cluster, third, "MULTI", "+OK");
+    ASSERT_REPLY(cluster, third, "DEL k", "+QUEUED");
+    ASSERT_REPLY(cluster, third, "SET k new", "+QUEUED");
+    small_lines_send(cluster, third, "EXEC");
+    wait_milliseconds(100);
+    small_cluster_stall(cluster, first, third, false);
+    assert_string_equal(small_cluster_reply(cluster, third), "[:1, +OK]");
+    ASSERT_REPLY(cluster, second, "GET k", "new");
+}
+
 /* Returns a node that is no replica. Its DEL is minted by the owner, whose answer is held up, and
  * so is hedged at a replica that has the tombstone already. */
 static uint32_t delete_through_a_silent_owner(void) {
@@ -287,6 +304,7 @@ int main(void) {
         cmocka_unit_test_teardown(a_refresh_with_a_later_ballot_does_not_undo_a_logout, tear_down),
         cmocka_unit_test_teardown(a_delete_needs_neither_the_owner_nor_a_majority, tear_down),
         cmocka_unit_test_teardown(a_delete_counts_the_key_although_its_owner_is_slow, tear_down),
+        cmocka_unit_test_teardown(a_delete_before_a_set_counts_what_its_node_has_missed, tear_down),
         cmocka_unit_test_teardown(a_hedged_delete_waits_for_the_count_of_the_owner, tear_down),
         cmocka_unit_test_teardown(a_hedged_delete_has_no_count_if_the_owner_stays_silent,
                                   tear_down),

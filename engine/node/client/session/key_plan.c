@@ -47,7 +47,13 @@ void key_plan_submit(struct session *session, const struct key_plan *plan, uint6
     } else if (!plan->shows_value && !plan->has_calls) {
         operation.need = NEEDS_STATE;
     }
+    /* A put learns only from the replica that mints it whether the key existed. */
+    struct buffer steps = {0};
+    if (operation.kind == OPERATION_PUT && !plan->begins_with_set)
+        operation = operation_as_update(&operation, plan->now, &steps);
     session_submit(session, sequence, index, &operation);
+    if (steps.data != NULL)
+        buffer_deinit(&steps);
 }
 
 struct key_state key_plan_state(const struct session *session,

@@ -3,6 +3,7 @@
  *
  *     only reads                       GET k; TTL k             a read
  *     begins with a plain SET or DEL   SET k 1; EXPIRE k 60     a blind write of the outcome
+ *     but counts, and leaves a value   DEL k; SET k 1           an update that stores the outcome
  *     anything else                    INCR k; EXPIRE k 60      an update
  *
  * Each gives the key's state from before, as far as the steps need it. The replies come from

@@ -115,7 +115,7 @@ static struct lane *forward_gate(struct node *node, const struct quorum *plan, u
 }
 
 /* An update's lane learns of a queue only after several round trips. The updates that this node
- * owns meet the same queue, so its lanes for writes show it sooner, unless slow syncs delay both. */
+ * owns meet the same queue, so its lanes for writes show it sooner, unless syncs are slow. */
 static struct lane *update_gate(struct node *node, const struct quorum *plan, uint32_t usable,
                                 struct admission_turn turn) {
     uint32_t owner = update_first_owner(node, plan, usable, false);
