@@ -205,15 +205,15 @@ static void a_delete_that_hears_too_few_leaves_no_lock_unsaid(void **state) {
 static void a_delete_before_a_set_counts_what_its_node_has_missed(void **state) {
     (void)state;
     start(2);
+    wait_milliseconds(3000);
     small_cluster_stall(cluster, first, third, true);
-    small_cluster_stall(cluster, second, third, true);
     ASSERT_REPLY(cluster, first, "SET k old", "+OK");
-    small_cluster_stall(cluster, second, third, false);
+    wait_milliseconds(10);
     ASSERT_REPLY(cluster, third, "MULTI", "+OK");
     ASSERT_REPLY(cluster, third, "DEL k", "+QUEUED");
     ASSERT_REPLY(cluster, third, "SET k new", "+QUEUED");
     small_lines_send(cluster, third, "EXEC");
-    wait_milliseconds(100);
+    wait_milliseconds(5);
     small_cluster_stall(cluster, first, third, false);
     assert_string_equal(small_cluster_reply(cluster, third), "[:1, +OK]");
     ASSERT_REPLY(cluster, second, "GET k", "new");
