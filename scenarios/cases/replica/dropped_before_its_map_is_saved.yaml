@@ -2,7 +2,7 @@
 # started again as its owner, empty, and claimed to know all its writes.
 # proof: mark partition_drop_failed
 name: dropped_before_its_map_is_saved
-seed_offset: 11
+seed_offset: 20
 duration: 9100ms
 cluster:
   nodes: 3
