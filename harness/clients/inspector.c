@@ -251,6 +251,12 @@ static void take_answers(struct inspector *inspector, uint32_t node, struct effe
     struct bytes reply;
     enum reply_state state;
     while ((state = connection_next_reply(&link->connection, &reply)) != REPLY_CUT) {
+        /* A node that recovers for long sends its waiting connections away, also silent ones. */
+        if (state != REPLY_MALFORMED && link->count == 0 &&
+            bytes_start_with(reply, bytes_of_text("-LOADING"))) {
+            hang_up(link, effects);
+            return;
+        }
         if (state == REPLY_MALFORMED || link->count == 0) {
             history_fail(inspector->setup.history,
                          VIOLATION(ORACLE_PHANTOM_VALUES, world_now(inspector->setup.world),
