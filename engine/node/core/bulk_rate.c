@@ -111,6 +111,11 @@ void bulk_rate_note_request(struct bulk_rate *rate, struct duration took, struct
         end_batch(&rate->round);
 }
 
+void bulk_rate_note_queue(struct bulk_rate *rate) {
+    for (uint32_t work = 0; work < BULK_KINDS; work++)
+        stream_brake_note_queue(&rate->brakes[work]);
+}
+
 void bulk_rate_note_timer(struct bulk_rate *rate, struct duration late, struct instant now) {
     pass_time(rate, now);
     rate->round.timers++;
@@ -124,9 +129,8 @@ void bulk_rate_note_work(struct bulk_rate *rate, enum bulk_work work, uint64_t b
     uint64_t credit = duration_of_milliseconds(CREDIT_MILLISECONDS).nanoseconds;
     struct instant from = {
         max_u64(rate->due[work].nanoseconds, now.nanoseconds - min_u64(now.nanoseconds, credit))};
-    uint64_t pause = duration_of_bytes(bytes, bulk_rate_now(rate)).nanoseconds;
-    if (work == BULK_REPAIR)
-        pause = max_u64(pause, stream_brake_pause(&rate->brake, bytes, now).nanoseconds);
+    uint64_t pause = max_u64(duration_of_bytes(bytes, bulk_rate_now(rate)).nanoseconds,
+                             stream_brake_pause(&rate->brakes[work], bytes, now).nanoseconds);
     rate->due[work] = instant_after(from, (struct duration){pause});
     rate->round.bytes[work] += bytes;
     pass_time(rate, now);

@@ -62,7 +62,7 @@ struct bulk_rate {
     struct instant usual_expires;
     uint32_t calm_rounds; /* in a row near the least rate */
     struct bulk_mean calm_tail;
-    struct stream_brake brake;
+    struct stream_brake brakes[BULK_KINDS];
 };
 
 static inline uint64_t bulk_rate_now(const struct bulk_rate *rate) {
@@ -70,6 +70,8 @@ static inline uint64_t bulk_rate_now(const struct bulk_rate *rate) {
 }
 
 void bulk_rate_note_request(struct bulk_rate *rate, struct duration took, struct instant now);
+/* A write has stood in a queue, so all bulk work may go below the least rate. */
+void bulk_rate_note_queue(struct bulk_rate *rate);
 /* Work that waited for its turn has begun, so long after it could have. */
 void bulk_rate_note_timer(struct bulk_rate *rate, struct duration late, struct instant now);
 /* Moves `due` of that work on. */

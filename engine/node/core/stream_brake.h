@@ -1,4 +1,4 @@
-/* stream_brake: holds streams below the least rate of bulk work (bulk_rate.h), on a node whose disk
+/* stream_brake: holds one kind of bulk work below its least rate (bulk_rate.h), on a node whose disk
  * is too slow for that rate beside the writes. Four times a second:
  *
  *     writes have stood in a queue    the limit is half of what streams have used

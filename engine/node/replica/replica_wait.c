@@ -89,7 +89,7 @@ static void end_timing(struct node *node, struct acknowledgement_queue *queue) {
     uint64_t waited = duration_between(queue->timed_since, node->now).nanoseconds;
     uint64_t margin = node->config.request_timeout.nanoseconds / 32;
     if (waited > margin && waited - margin > 2 * store_sync_time(node->store).nanoseconds)
-        stream_brake_note_queue(&node->scheduler.bulk.brake);
+        bulk_rate_note_queue(&node->scheduler.bulk);
     queue->timed = 0;
 }
 

@@ -1,8 +1,8 @@
 # The writes take less than half of the disks' time. Streams never went below 16 MiB a second, which
 # is more than these disks have, so half of the writes were refused until the move ended.
 # proof: engine/node/core/bulk_rate.c
-# - if (work == BULK_REPAIR)
-# + if (false)
+# - stream_brake_note_queue(&rate->brakes[work]);
+# + (void)rate;
 name: move_leaves_slow_disks_to_writes
 duration: 20s
 converge_within: 600s

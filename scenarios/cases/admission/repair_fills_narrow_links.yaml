@@ -1,7 +1,7 @@
 # After a long absence, anti-entropy took the narrow links to a node, and a steady load of half the
 # capacity was refused. Streams slowed down only for a queue at their own node's disk.
 # proof: engine/node/coordinator/admission/admission.c
-# - stream_brake_note_queue(&node->scheduler.bulk.brake);
+# - bulk_rate_note_queue(&node->scheduler.bulk);
 # + (void)0;
 name: repair_fills_narrow_links
 duration: 80s

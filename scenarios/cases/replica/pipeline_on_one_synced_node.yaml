@@ -1,7 +1,7 @@
 # The reply to one command starts the next, which changes nothing and so is durable at once. It
 # must be answered although no disk event follows.
 # proof: engine/node/replica/replica_wait.c
-# - dequeue(&replica->written, store_written(node->store), item) ||
+# - dequeue(node, &replica->written, store_written(node->store), item) ||
 name: pipeline_on_one_synced_node
 seed_offset: 88
 duration: 6s
