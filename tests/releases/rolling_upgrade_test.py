@@ -30,6 +30,13 @@ MARKED_VALUE = "Q7#wZ2!xR9@pL4"  # compression leaves it as it is
 # What depends on the machine. The test gives its own, and keeps all else of a release's file.
 OF_THE_MACHINE = ("node", "directory", "listen", "listen_peers", "listen_metrics", "members",
                   "join", "password_file", "peer_secret_file")
+# Both regions write, and orders wait for both.
+REGIONAL_KEYSPACES = """\
+keyspaces:
+  - {name: default, n: {east: 3, west: 3}, r: local, w: local}
+  - {name: orders, prefix: "order:", n: {east: 3, west: 3}, r: local, w: each}
+  - {name: cas, prefix: "cas:", n: {east: 3, west: 3}, linearizable: true}
+"""
 OLDER_VERSION = RELEASES["0.8"][1]
 OLDER, OLD = (old_program(release, BUILD) for release in RELEASES)
 if None in (OLDER, OLD):
@@ -56,10 +63,22 @@ def settings_of(node):
     return {row["name"]: dict(zip(row["settings"][::2], row["settings"][1::2])) for row in rows}
 
 
+class TwoRegions(Cluster):
+    def region_of(self, name):
+        return ("east", "west")[self.founders.index(name) // 3]
+
+    def place_of(self, name):
+        return f"datacentre: {self.region_of(name)}, "
+
+    def prefixes_of(self, name):
+        """A read may miss the other region's last write, unless that has waited for both."""
+        return [f"{self.region_of(name)}:", "order:"]
+
+
 class Programs(unittest.TestCase):
-    def make_cluster(self, count, version=LAST_VERSION):
+    def make_cluster(self, count, version=LAST_VERSION, kind=Cluster):
         self.folder = self.enterContext(tempfile.TemporaryDirectory())
-        self.cluster = self.enterContext(Cluster(NEW, self.folder, count, version))
+        self.cluster = self.enterContext(kind(NEW, self.folder, count, version))
         self.command, self.settings = self.cluster.command, {}
         return self.cluster.nodes
 
@@ -76,10 +95,10 @@ class Programs(unittest.TestCase):
         self.start(*programs)
         return nodes
 
-    def begin_load(self, has_consensus=True, has_scripts=False):
+    def begin_load(self, has_consensus=True, has_scripts=False, **options):
         self.keyspaces = keyspaces_of(self.cluster.nodes[0])
         self.has_scripts = has_scripts
-        self.load = Load(self.cluster.nodes, has_consensus)
+        self.load = Load(self.cluster.nodes, has_consensus, **options)
         self.load.start()
         self.addCleanup(self.load.end)
         self.load.go_on()
@@ -233,6 +252,19 @@ class FromLastRelease(Programs):
         self.found_by_file(None)
         self.begin_load(has_consensus=False)
         self.go_forth_back_and_forth(on_new_disks=True)
+
+    def upgrade_two_regions(self, on_new_disks):
+        nodes = self.make_cluster(6, kind=TwoRegions)
+        self.cluster.settings = self.cluster.common + REGIONAL_KEYSPACES + self.cluster.members()
+        self.start(*[OLD] * len(nodes))
+        self.begin_load(prefixes_of=self.cluster.prefixes_of)
+        self.go_forth_back_and_forth(on_new_disks)
+
+    def test_so_is_one_in_two_regions(self):
+        self.upgrade_two_regions(on_new_disks=False)
+
+    def test_so_is_one_in_two_regions_onto_new_disks(self):
+        self.upgrade_two_regions(on_new_disks=True)
 
     def quarantine_a_range(self, node, program, keys):
         for path in glob.glob(f"{node.directory}/*.table"):

@@ -11,10 +11,12 @@ HASH, SORTED_SET = "cas:upgrade-hash", "cas:upgrade-scores"
 class Load(threading.Thread):
     """Writes, counts and reads through the nodes that run, and knows what each key must hold."""
 
-    def __init__(self, nodes, has_consensus):
-        """With `has_consensus`, it needs the keyspace cas: and numbered databases."""
+    def __init__(self, nodes, has_consensus, prefixes_of=lambda name: [""]):
+        """With `has_consensus`, it needs the keyspace cas: and numbered databases. Other keys begin
+        with one of the prefixes of the node that is asked."""
         super().__init__(daemon=True)
         self.has_consensus, self.scores = has_consensus, {}
+        self.prefixes_of = prefixes_of
         self.links = {node.name: Node(node.cluster, node.name) for node in nodes}
         self.running, self.lock = set(self.links), threading.Lock()
         self.expected, self.fields, self.problems, self.count = {}, {}, [], 0
@@ -30,10 +32,11 @@ class Load(threading.Thread):
 
     def request(self, link, chance):
         key, what = f"k{chance.randrange(200)}", chance.random()
-        prefix = "cas:" if self.has_consensus and chance.random() < 0.3 else ""
+        plain = chance.choice(self.prefixes_of(link.name))
+        prefix = "cas:" if self.has_consensus and chance.random() < 0.3 else plain
         key = prefix + key
         if what < 0.1:
-            key = f"causal{chance.randrange(5)}"
+            key = f"{plain}causal{chance.randrange(5)}"
             context, *values = link.ask("DGET", key)
             if values != ([self.expected[key]] if key in self.expected else []):
                 self.problems.append(f"{key} holds {values}, not {self.expected.get(key)}")
