@@ -13,6 +13,7 @@ import urllib.request
 from real_cluster import ClusterTest, ReplyError, ask, ask_all, free_ports, wait_until
 from redis_server import start_redis
 
+NO_SCRIPTS = "scripts: false\n"
 USERS = """peer_secret: among the nodes
 users: [{name: default, password: all, keys: ['*'], allow: [read, write, admin]},
         {name: shop, password: some, keys: ['k1*'], allow: [read]}]
@@ -103,7 +104,7 @@ class Phpredis(ClusterTest):
             return {name.decode().split("|")[0].upper()
                     for name in ask(port, "COMMAND", "LIST", *which)}
 
-        redis, port = start_redis(self), self.cluster(1).port
+        redis, port = start_redis(self), self.cluster(1, NO_SCRIPTS).port
         lacking = sorted(set().union(*(
             names_of(redis, "FILTERBY", "ACLCAT", category)
             for category in ("read", "write", "scripting", "pubsub", "transaction")))
@@ -112,12 +113,11 @@ class Phpredis(ClusterTest):
         for name in lacking:
             self.assertRegex(error_of(port, [name, "a"]), f"^UNSUPPORTED {name} is not offered: ")
         calls = [f"$r->rawCommand('{name}', 'a')" for name in [*lacking, "JSON.GET"]]
-        calls += ["$r->eval('return 1')", "$r->hLen('a')", "$r->lLen('a')",
-                  "$r->watch('a')", "$r->select(16)"]
+        calls += ["$r->eval('return 1')", "$r->lLen('a')", "$r->watch('a')", "$r->select(16)"]
         self.assertEqual(dict(zip(calls, self.outcomes(port, calls))),
                          dict.fromkeys(calls, "UNSUPPORTED"))
         # The manual tells of this limit: methods that return arrays hide errors of every code.
-        self.assertEqual(self.outcomes(port, ["$r->hGetAll('a')"]), [False])
+        self.assertEqual(self.outcomes(port, ["$r->lRange('a', 0, -1)"]), [False])
 
     def test_a_refused_transaction_and_what_a_script_lacks_are_raised(self):
         port = self.cluster(1, "scripts: true\nkeyspaces: "
@@ -152,7 +152,7 @@ class Phpredis(ClusterTest):
                  ("$r->flushDB()", "REFUSED"), ("$r->select(0)", True),
                  ("$r->watch('a')", "UNSUPPORTED"),
                  ("$r->multi()->del('a')->exec()", "REFUSED")]
-        port = self.cluster(1).port
+        port = self.cluster(1, NO_SCRIPTS).port
         self.assertEqual(self.outcomes(port, [call for call, _ in steps]),
                          [outcome for _, outcome in steps])
         self.assertEqual(ask(port, "GET", "a"), b"1")
