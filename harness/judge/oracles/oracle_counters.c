@@ -166,14 +166,15 @@ static void note_losses(struct history *history, struct series *series, uint32_t
         lost_writes_note_missed(history, series->all.items[i].write, now);
 }
 
-static struct missed_increments find_missed(struct history *history, const struct sighting *seen,
-                                            enum oracle oracle, struct instant now) {
+/* Earlier increments may have been removed with their key. */
+static uint32_t first_due(const struct sighting *seen) {
+    uint32_t first = count_before(seen->series, seen->removed_by);
+    return first > seen->series->first_sure ? first : seen->series->first_sure;
+}
+
+static struct missed_increments count_missed(const struct sighting *seen, uint32_t first,
+                                             uint32_t end) {
     const struct series *series = seen->series;
-    uint32_t first = count_before(series, seen->removed_by),
-             end = count_before(series, seen->begun);
-    first = first > series->first_sure ? first : series->first_sure;
-    if (first >= end)
-        return (struct missed_increments){0};
     struct missed_increments missed = {.newest_at = series->all.items[end - 1].at};
     for (enum direction direction = 0; direction < DIRECTIONS && missed.count == 0; direction++) {
         /* So much of this direction it can hold at most. */
@@ -186,9 +187,19 @@ static struct missed_increments find_missed(struct history *history, const struc
         missed.count = end - shown;
         missed.oldest_at = series->all.items[shown].at;
         missed.oldest = series->all.items[shown].write;
-        report(history, oracle, seen, series->all.items[shown].write,
-               "lacks updates that had been acknowledged by then", now);
     }
+    return missed;
+}
+
+static struct missed_increments find_missed(struct history *history, const struct sighting *seen,
+                                            enum oracle oracle, struct instant now) {
+    uint32_t first = first_due(seen), end = count_before(seen->series, seen->begun);
+    if (first >= end)
+        return (struct missed_increments){0};
+    struct missed_increments missed = count_missed(seen, first, end);
+    if (missed.count > 0)
+        report(history, oracle, seen, missed.oldest,
+               "lacks updates that had been acknowledged by then", now);
     note_losses(history, seen->series, first, end, missed.count, now);
     return missed;
 }
@@ -265,6 +276,17 @@ struct missed_increments oracle_check_counter_read(struct history *history,
     check_growth(history, &seen, seen.shown.sum, now);
     check_session(history, &seen, now);
     return missed;
+}
+
+void oracle_counters_note_final_sum(struct history *history, uint32_t key, int64_t sum,
+                                    struct instant now) {
+    struct sighting seen = {.key = key, .shown = {.sum = sum}};
+    if (!history->truth.is_real || !prepare(history, &seen, now))
+        return;
+    uint32_t first = first_due(&seen), end = seen.series->all.count;
+    uint32_t missed = first < end ? count_missed(&seen, first, end).count : 0;
+    if (missed > 0)
+        note_losses(history, seen.series, first, end, missed, now);
 }
 
 void oracle_counters_begin(struct history *history, uint32_t id) {

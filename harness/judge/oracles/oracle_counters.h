@@ -36,5 +36,9 @@ void oracle_counters_end(struct history *history, uint32_t id, const struct writ
 struct missed_increments oracle_check_counter_read(struct history *history,
                                                    const struct read_record *read,
                                                    struct instant now);
+/* At the end of a run on real nodes, for a key whose owners agree and hold no written value.
+ * Increments that its sum lacks count as lost, although no client has missed them. */
+void oracle_counters_note_final_sum(struct history *history, uint32_t key, int64_t sum,
+                                    struct instant now);
 
 #endif

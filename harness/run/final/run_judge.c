@@ -3,6 +3,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/cluster/agreement/agreement.h"
+#include "harness/judge/oracles/oracle_counters.h"
 #include "harness/judge/oracles/oracle_updates.h"
 #include "harness/judge/oracles/reachable_quorum.h"
 #include "harness/run/watch/run_claims.h"
@@ -125,6 +126,8 @@ void run_judge(struct run *run) {
         if (!history_was_written(history, key) || !inspector_tell_end(run->inspector, key, &end))
             continue;
         run_add_left_hints(run, key, &end);
+        if (inspector_agrees_on(run->inspector, key) && end.somewhere.count == 0)
+            oracle_counters_note_final_sum(history, key, end.sum, world_now(run->world));
         oracle_check_end(history, key, &end, world_now(run->world));
         if (history->updates != NULL)
             oracle_check_updates(history, claims_ledger(run_claims(run)), key,

@@ -119,15 +119,23 @@ expect: {figures: [{figure: cart_items_missing, at_most: 0}]}
 
 
 class Real(Case):
-    def test_a_loss_that_clients_have_seen_counts(self):
+    def assert_a_wipe_fails(self, at):
+        """The operator founds the cluster again three seconds after it."""
         for write in "set", "incr":
-            done = self.call("run", WIPE + f"""cluster: {{anti_entropy_interval: 1s}}
+            done = self.call("run", WIPE.replace("2s", at) + f"""
+cluster: {{anti_entropy_interval: 1s}}
 clients: [{{rate: 300, count: 3, keys: 9, timeout: 500ms, mix: {{get: 3, {write}: 1}}}}]
 expect: {{durability: checked}}""", "--real", "--out", "out")
             if done.returncode == 5:
                 print(f"SKIPPED: {self.id()} (the machine stalled)")
                 self.skipTest("the machine stalled")
             self.assertRegex(done.stdout, "FAIL .* durability")
+
+    def test_a_loss_that_clients_have_seen_counts(self):
+        self.assert_a_wipe_fails(at="1s")
+
+    def test_a_loss_that_no_client_has_seen_counts(self):
+        self.assert_a_wipe_fails(at="5s")
 
 
 if __name__ == "__main__":
