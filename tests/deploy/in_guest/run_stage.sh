@@ -39,14 +39,14 @@ property() { # unit name
     systemctl show --value --property "$2" "$1"
 }
 
+# Between releases both packages have the same version, so apt would see nothing to do by itself.
 install_package() { # new|previous [name]
-    apt-get install -qq -y --no-install-recommends -o Dpkg::Use-Pty=0 \
-        "/payload/$1/${2:-dunlin}"_*.deb
+    apt-get install -qq -y --no-install-recommends --reinstall --allow-downgrades \
+        -o Dpkg::Use-Pty=0 "/payload/$1/${2:-dunlin}"_*.deb
 }
 
-# Between releases both packages have the same version, so apt would see nothing to do.
 change_package() { # new|previous, a unit that runs
-    dpkg --install "/payload/$1"/dunlin_*.deb
+    install_package "$1"
     same "$(property "$2" NeedDaemonReload)" no
     same "$(property "$2" ExecReload | awk '{ print $2 }')" \
         "$(sed -n 's/^ExecReload=\([^ ]*\).*/path=\1/p' /lib/systemd/system/dunlin.service)"
