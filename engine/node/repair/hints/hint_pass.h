@@ -29,6 +29,7 @@
 #include "engine/node/peers/pace.h"
 
 enum {
+    HINT_WINDOW_BUSY = 4,             /* one to each slow sync would be fewer than new ones come */
     HINT_WINDOW = 32,                 /* hints under way at first, and to a member nearby */
     HINT_WINDOW_MAX = 2048,           /* a long round trip needs more to keep the link busy */
     HINT_PASS_NUMBER_MASK = 0xffffff, /* what a request has room for */
