@@ -4,9 +4,6 @@
 # machines share the work. The summary names each cause of failures, and the artifact of a machine
 # has the page of a failed run.
 # Each night they also search for new failures, from the corpus that the night before has left.
-#
-# The scenario overload fails on a few of the 500 seeds, because a sudden burst can leave writes
-# in doubt (docs/performance.md#large-data).
 name: scenarios
 
 on:
