@@ -57,6 +57,7 @@ enum peer_field {
     X(35, NUMBER, doubts_map, PROTOCOL_DEFAULTS)                                                   \
     X(40, NUMBER, ballot, PEER_PROTOCOL_OLDEST)                                                    \
     X(41, NUMBER, held, PEER_PROTOCOL_OLDEST)                                                      \
+    X(42, NUMBER, sync_time, PROTOCOL_DEFAULTS)                                                    \
     X(50, NUMBER, readiness, PEER_PROTOCOL_OLDEST)                                                 \
     X(51, NUMBER, slot_hosts, PEER_PROTOCOL_OLDEST)                                                \
     X(60, NUMBER, verifies, PEER_PROTOCOL_OLDEST)                                                  \

@@ -87,8 +87,8 @@ static inline void learn(const struct credit *credit, const struct ticket *ticke
                          struct instant now) {
     struct lane *lane = ticket->lane;
     uint64_t load = max_u64(ticket->load, lane->held);
-    uint64_t sync = credit->sync.nanoseconds;
-    if (took >= sync && sync <= lane->timeout / 3 &&
+    uint64_t sync = max_u64(credit->sync.nanoseconds, lane->told_sync);
+    if (took >= sync && sync <= lane->timeout / 5 * 2 &&
         sync > max_u64(2 * lane->least, lane->timeout / 16) && lane->kind != LANE_READ) {
         set_base(lane, lane->least = sync); /* syncs have become slow, so it starts again */
         lane->syncs_slowly = true;

@@ -31,6 +31,7 @@ struct lane {
     uint64_t limit, held, asked; /* `asked` is the part of `held` that awaits an answer */
     uint64_t timeout, threshold; /* nanoseconds, as are the next */
     uint64_t least, base; /* the time of an answer: the least ever, and that without a queue */
+    uint64_t told_sync;   /* by the replica's last answer, if its syncs are slow */
     uint64_t leap;        /* that of a late one with little before it, when the lane became busy */
     struct instant moved_at;               /* the last answer, or the first question after none */
     struct instant busy_since, busy_until; /* answers have lately stood in a queue */
