@@ -1,5 +1,5 @@
-/* stream_brake: holds one kind of bulk work below its least rate (bulk_rate.h), on a node whose disk
- * is too slow for that rate beside the writes. Four times a second:
+/* stream_brake: holds one kind of bulk work below its least rate (bulk_rate.h), on a node whose
+ * disk is too slow for that rate beside the writes. Four times a second:
  *
  *     writes have stood in a queue    the limit is half of what streams have used
  *     none has                        it rises by a sixteenth, until it holds nothing back

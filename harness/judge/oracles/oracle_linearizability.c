@@ -99,9 +99,9 @@ static bool take_read(const struct key_operations *of, const struct logged_opera
     return operation->end == OPERATION_DONE && operation->ended < of->cut && !operation->asks_ttl &&
            operation->id_count <= 1 &&
            (history_demands(history, ORACLE_LINEARIZABILITY) || !promises_less(history, &read)) &&
-           (id == 0 ? operation->ended < of->dated_at
-                    : id < history->write_count &&
-                          shows_plain(&history->writes[id], operation->ended));
+           (id == 0
+                ? operation->ended < of->dated_at
+                : id < history->write_count && shows_plain(&history->writes[id], operation->ended));
 }
 
 /* Fills in of->judged, and returns with how many operations. */
