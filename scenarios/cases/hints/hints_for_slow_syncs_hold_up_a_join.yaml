@@ -1,8 +1,8 @@
 # A busy replica got one hint at a time. With slow syncs that was fewer than a light load made, so
 # its hints never drained, and a join waited for them without end.
-# proof: engine/node/repair/hints/hint_pass.h
-# - HINT_WINDOW_BUSY = 4,
-# + HINT_WINDOW_BUSY = 1,
+# proof: engine/node/repair/handoff.c
+# - ? HINT_WINDOW_BUSY
+# + ? 1
 name: hints_for_slow_syncs_hold_up_a_join
 duration: 70s
 converge_within: 10m
