@@ -59,6 +59,17 @@ def adjacent_free_ports(nodes: int = 1) -> int:
     raise AssertionError("no ports are free")
 
 
+def is_dialled_by(pid: int, port: int) -> bool:
+    """Whether the process has the TCP connection with this local port."""
+    rows = [line.split() for line in pathlib.Path("/proc/net/tcp").read_text().splitlines()]
+    names = {f"socket:[{row[9]}]" for row in rows if row[1].endswith(f":{port:04X}")}
+    for descriptor in pathlib.Path(f"/proc/{pid}/fd").glob("*"):
+        with contextlib.suppress(OSError):
+            if os.readlink(descriptor) in names:
+                return True
+    return False
+
+
 def wait_until(condition: Callable[[], object], what: str) -> None:
     until, last = time.monotonic() + PATIENCE_SECONDS, ""
     while True:

@@ -1,23 +1,10 @@
 """Relays between real nodes, so that a test can break their links but not those of clients."""
 import contextlib
-import os
 import socket
 import threading
 import time
-from pathlib import Path
 
-from real_cluster import Cluster
-
-
-def is_dialled_by(pid, port):
-    """Whether the process has the TCP connection with this local port."""
-    rows = [line.split() for line in Path("/proc/net/tcp").read_text().splitlines()]
-    names = {f"socket:[{row[9]}]" for row in rows if row[1].endswith(f":{port:04X}")}
-    for descriptor in Path(f"/proc/{pid}/fd").glob("*"):
-        with contextlib.suppress(OSError):
-            if os.readlink(descriptor) in names:
-                return True
-    return False
+from real_cluster import Cluster, is_dialled_by
 
 
 def in_background(function, *arguments):
