@@ -12,10 +12,10 @@ from soak_clients import PATIENCE_SECONDS, Connection, Failure
 
 sys.path.append(str(Path(__file__).resolve().parents[2] / "tests/support"))
 from real_nodes import (SHIPPED_TIMING, Client, Cluster, Processes,  # type: ignore # noqa
-                        ReplyError, encode, wait_until)
+                        ReplyError, encode, is_dialled_by, wait_until)
 
 __all__ = ["SHIPPED_TIMING", "Client", "Cluster", "Processes", "ReplyError", "encode", "Node",
-           "check_free", "cluster", "valkey"]
+           "check_free", "cluster", "founders", "is_dialled_by", "launch", "serving", "valkey"]
 PEER_PORT_OFFSET = 10
 
 
@@ -64,22 +64,38 @@ def check_free(port: int) -> None:
         raise Failure(f"cannot use port {port}; choose another with --port: {problem}") from None
 
 
+def founders(dunlin: Path, root: Path, count: int, port: int) -> Cluster:
+    """Each has a host and ports of its own, and none runs yet."""
+    servers = Cluster(str(dunlin), str(root.resolve()), count)
+    servers.place_of = lambda name: f"host: h{name[1:]}, "
+    for i, name in enumerate(servers.founders):
+        servers.ports[name] = (port + i, port + i + PEER_PORT_OFFSET)
+        for one in servers.ports[name]:
+            check_free(one)
+    return servers
+
+
+def launch(servers: Cluster, text: str, environment: dict[str, str] | None = None) -> None:
+    """With this text in each node's file, and these further variables."""
+    for name in servers.founders:
+        servers.configure(name, text)
+        servers.spawn(name, servers.program, "serve", "--config",
+                      f"{servers.directory}/{name}.yaml", env=os.environ | (environment or {}))
+
+
+def serving(servers: Cluster) -> list[Node]:
+    nodes = [Node(servers, name) for name in servers.founders]
+    for node in nodes:
+        node.wait_until_it_serves()
+    return nodes
+
+
 @contextlib.contextmanager
 def cluster(dunlin: Path, root: Path, count: int, port: int,
             settings: str = "") -> Iterator[list[Node]]:
-    with Cluster(str(dunlin), str(root.resolve()), count) as servers:
-        servers.place_of = lambda name: f"host: h{name[1:]}, "
-        for i, name in enumerate(servers.founders):
-            servers.ports[name] = (port + i, port + i + PEER_PORT_OFFSET)
-            for one in servers.ports[name]:
-                check_free(one)
-        for name in servers.founders:
-            servers.configure(name, SHIPPED_TIMING + servers.members() + settings)
-            servers.serve(name)
-        nodes = [Node(servers, name) for name in servers.founders]
-        for node in nodes:
-            node.wait_until_it_serves()
-        yield nodes
+    with founders(dunlin, root, count, port) as servers:
+        launch(servers, SHIPPED_TIMING + servers.members() + settings)
+        yield serving(servers)
 
 
 @contextlib.contextmanager
