@@ -27,7 +27,8 @@ from overload import positive
 from soak_clients import Failure
 from soak_nodes import SHIPPED_TIMING, Node, founders
 
-BANDWIDTH_KIB = {"links": 64, "disks": 512}
+# By the number of nodes. Six have five times as many links, which would need too much CPU time.
+BANDWIDTH_KIB = {"links": {3: 64, 6: 32}, "disks": {3: 512, 6: 512}}
 CLIENTS_PER_NODE = (4, 8, 16, 32, 64, 128)
 WARM_UP_SECONDS, STEP_SECONDS = 1, 4
 LEAST_GAIN, LEVEL_STEPS = 1.05, 2  # so many steps in a row without this gain end the search
@@ -109,8 +110,8 @@ def read_options() -> argparse.Namespace:
                         help="the bottleneck (default links)")
     parser.add_argument("--nodes", type=int, choices=(3, 6), default=3, help="(default 3)")
     parser.add_argument("--bandwidth", type=positive, metavar="KIB",
-                        help="a second, for each direction between two nodes (default {links}), or "
-                        "for each disk (default {disks})".format(**BANDWIDTH_KIB))
+                        help="a second, for each direction between two nodes (default 64, and 32 "
+                        "for six nodes), or for each disk (default 512)")
     parser.add_argument("--preload", type=Path, metavar="FILE",
                         help="slows the disks (default DIR/../tests/libfailing_files.so)")
     parser.add_argument("--request-timeout", type=positive, metavar="SECONDS",
@@ -118,7 +119,7 @@ def read_options() -> argparse.Namespace:
     parser.add_argument("--port", type=positive, default=17000, metavar="N",
                         help="nodes and relays use this one and the next 25 (default 17000)")
     options = parser.parse_args()
-    options.bandwidth = options.bandwidth or BANDWIDTH_KIB[options.slow]
+    options.bandwidth = options.bandwidth or BANDWIDTH_KIB[options.slow][options.nodes]
     options.preload = options.preload or options.programs / "../tests/libfailing_files.so"
     return options
 

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from soak_clients import Failure
-from soak_nodes import Cluster, Node, check_free, is_dialled_by, launch, serving
+from soak_nodes import Cluster, Node, check_free, launch, serving
 
 RELAY_PORT_OFFSET = 10  # from a node's port for peers
 SEGMENT_BYTES = 1460
@@ -46,14 +46,14 @@ def accept(servers: Cluster, name: str, listener: socket.socket,
     while True:
         near, (_, port) = listener.accept()
         try:
-            dialler = next(one for one, process in servers.processes.items()
-                           if one != name and is_dialled_by(process.pid, port))
+            dialler = servers.dialler(port)
+            inward, outward = links[dialler, name], links[name, dialler]
             far = socket.create_connection(("127.0.0.1", servers.ports[name][1]))
-        except (OSError, StopIteration):  # one of the two is still starting, and it dials again
+        except (OSError, KeyError):  # the node is still starting, or the dialler has given up
             near.close()
             continue
-        in_background(links[dialler, name].carry, near, far)
-        in_background(links[name, dialler].carry, far, near)
+        in_background(inward.carry, near, far)
+        in_background(outward.carry, far, near)
 
 
 def relay(servers: Cluster, listeners: dict[str, socket.socket], bandwidth: int) -> None:

@@ -12,10 +12,10 @@ from soak_clients import PATIENCE_SECONDS, Connection, Failure
 
 sys.path.append(str(Path(__file__).resolve().parents[2] / "tests/support"))
 from real_nodes import (SHIPPED_TIMING, Client, Cluster, Processes,  # type: ignore # noqa
-                        ReplyError, encode, is_dialled_by, wait_until)
+                        ReplyError, encode, wait_until)
 
 __all__ = ["SHIPPED_TIMING", "Client", "Cluster", "Processes", "ReplyError", "encode", "Node",
-           "check_free", "cluster", "founders", "is_dialled_by", "launch", "serving", "valkey"]
+           "check_free", "cluster", "founders", "launch", "serving", "valkey"]
 PEER_PORT_OFFSET = 10
 
 

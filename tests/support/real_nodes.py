@@ -59,17 +59,6 @@ def adjacent_free_ports(nodes: int = 1) -> int:
     raise AssertionError("no ports are free")
 
 
-def is_dialled_by(pid: int, port: int) -> bool:
-    """Whether the process has the TCP connection with this local port."""
-    rows = [line.split() for line in pathlib.Path("/proc/net/tcp").read_text().splitlines()]
-    names = {f"socket:[{row[9]}]" for row in rows if row[1].endswith(f":{port:04X}")}
-    for descriptor in pathlib.Path(f"/proc/{pid}/fd").glob("*"):
-        with contextlib.suppress(OSError):
-            if os.readlink(descriptor) in names:
-                return True
-    return False
-
-
 def wait_until(condition: Callable[[], object], what: str) -> None:
     until, last = time.monotonic() + PATIENCE_SECONDS, ""
     while True:
@@ -210,6 +199,18 @@ class Processes:
         file = pathlib.Path(self.directory, "timing.yaml")
         file.write_text(with_long_timeouts())
         self.spawn(name, program, "serve", "--config", str(file), "--founding", "always", *flags)
+
+    def dialler(self, port: int) -> Any:
+        """The name of the server that has the TCP connection with this local port, or None."""
+        ending, table = f":{port:04X}", pathlib.Path("/proc/net/tcp").read_text()
+        rows = [line.split() for line in table.splitlines() if ending in line]
+        sockets = {f"socket:[{row[9]}]" for row in rows if row[1].endswith(ending)}
+        for name, process in list(self.processes.items()):
+            for descriptor in pathlib.Path(f"/proc/{process.pid}/fd").glob("*"):
+                with contextlib.suppress(OSError):
+                    if os.readlink(descriptor) in sockets:
+                        return name
+        return None
 
     def log_path(self, name: Any) -> pathlib.Path:
         return pathlib.Path(self.directory, f"{name}.log")

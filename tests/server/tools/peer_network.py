@@ -4,7 +4,7 @@ import socket
 import threading
 import time
 
-from real_cluster import Cluster, is_dialled_by
+from real_cluster import Cluster
 
 
 def in_background(function, *arguments):
@@ -36,8 +36,7 @@ class DividedCluster(Cluster):
         while True:
             near, (_, port) = self.relays[name].accept()
             try:
-                ends = {name} | {one for one, process in list(self.processes.items())
-                                 if is_dialled_by(process.pid, port)}
+                ends = {name, self.dialler(port)} - {None}
                 far = socket.create_connection(("127.0.0.1", self.ports[name][1]))
             except OSError:
                 near.close()

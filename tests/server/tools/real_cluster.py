@@ -9,7 +9,7 @@ sys.path.append(f"{os.path.dirname(os.path.abspath(__file__))}/../../support")
 import real_nodes  # noqa: E402
 from real_nodes import (PATIENCE_SECONDS, SHIPPED_TIMING, Client, Processes,  # noqa: E402, F401
                         ReplyError, adjacent_free_ports, ask, ask_all, encode, free_ports,
-                        is_dialled_by, wait_until, with_long_timeouts)
+                        wait_until, with_long_timeouts)
 from thread_errors import fail_on_thread_errors  # noqa: E402
 
 DUNLIN = os.path.abspath(sys.argv.pop(1))
