@@ -76,6 +76,13 @@ static struct budget_waiter *waiter_at(const struct budget_room *room, size_t pl
     return &room->line[(room->first + place) & (room->capacity - 1)];
 }
 
+void budget_put_last_first(struct budget *budget, enum budget_room_kind kind) {
+    struct budget_room *room = &budget->rooms[kind];
+    struct budget_waiter last = *waiter_at(room, room->count - 1);
+    room->first = (room->first - 1) & (room->capacity - 1);
+    *waiter_at(room, 0) = last;
+}
+
 /* Deadlines pass in the order of the line, so the link is near its front. */
 void budget_leave_line(struct budget *budget, enum budget_room_kind kind, struct link_id link) {
     struct budget_room *room = &budget->rooms[kind];

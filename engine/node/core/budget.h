@@ -82,11 +82,13 @@ void budget_deinit(struct budget *budget);
  * this one. */
 MUST_USE bool budget_take(struct budget *budget, enum budget_room_kind kind, uint64_t bytes,
                           bool is_served);
-/* For the finisher. */
+/* For the finisher, and for input that has its turn. */
 void budget_take_anyway(struct budget *budget, enum budget_room_kind kind, uint64_t bytes);
 void budget_give(struct budget *budget, enum budget_room_kind kind, uint64_t bytes);
 void budget_wait(struct budget *budget, enum budget_room_kind kind, struct link_id link,
                  uint64_t bytes);
+/* The link that has just joined the line goes to its front. */
+void budget_put_last_first(struct budget *budget, enum budget_room_kind kind);
 /* The link stands in this line. */
 void budget_leave_line(struct budget *budget, enum budget_room_kind kind, struct link_id link);
 /* Takes the first of the line out when there is room for it. */

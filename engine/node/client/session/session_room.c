@@ -299,9 +299,14 @@ void session_ask_for_input(struct session *session, size_t left, bool is_partial
     uint64_t wanted = expected_input(session);
     if (wanted <= left)
         wanted = left + SESSION_INPUT_KEPT;
-    bool is_served = use_turn(session, SERVED_INPUT);
-    if (!budget_take(budget, BUDGET_INPUT, wanted, is_served)) {
-        session_join_line(session, BUDGET_INPUT, wanted);
+    if (use_turn(session, SERVED_INPUT)) {
+        budget_take_anyway(budget, BUDGET_INPUT, wanted);
+    } else if (!budget_take(budget, BUDGET_INPUT, wanted, false)) {
+        /* What has come already is no new memory. Those that hold much of it make the crowd, so
+         * they go before clients that have only announced a large request. */
+        session_join_line(session, BUDGET_INPUT, wanted - left);
+        if (left > SESSION_INPUT_KEPT && budget_is_crowded(budget))
+            budget_put_last_first(budget, BUDGET_INPUT);
         if (session->input.capacity > 2 * left)
             fit_input(session, left);
         return;
