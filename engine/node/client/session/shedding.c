@@ -57,7 +57,10 @@ struct instant shedding_note_gone(struct shedding *shedding, struct duration tim
 struct duration shedding_patience(const struct shedding *shedding, struct duration timeout,
                                   struct instant now) {
     bool is_overloaded = instant_before(now, shedding->overloaded_until);
-    bool is_impatient = is_overloaded && instant_before(now, shedding->impatient_until);
+    /* Else each short pause of a disk after a flood would bring refusals, and they the next. */
+    bool has_just_refused =
+        instant_before(after_halves(now, timeout, 1), shedding->overloaded_until);
+    bool is_impatient = has_just_refused && instant_before(now, shedding->impatient_until);
     if (is_impatient && shedding->refuses_most)
         return (struct duration){timeout.nanoseconds / 32};
     bool is_crowded =
