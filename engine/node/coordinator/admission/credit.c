@@ -9,6 +9,7 @@ enum { PARTS = 1024, FEW_AHEAD = 7 * LANE_UNIT, MANY_AHEAD = 9 * LANE_UNIT };
  * long way must not pass for a queue, so the threshold may rise halfway from base to timeout. */
 static void set_base(struct lane *lane, uint64_t base) {
     uint64_t eighth = lane->timeout / 8, target = lane->kind >= LANE_FORWARD ? 2 * eighth : eighth;
+    target = lane->kind == LANE_WALK ? eighth / 2 : target;
     target -= lane->is_hurried ? target / 3 : 0;
     uint64_t halfway = (min_u64(base, 7 * eighth) + lane->timeout) / 2;
     uint64_t most = max_u64(4 * eighth, min_u64(2 * base + eighth / 2, halfway));
@@ -40,15 +41,23 @@ static void grow(struct lane *lane, uint64_t cost, uint64_t took, struct instant
 /* Slow with next to no load: the way has become longer, or the sync slower. It may also be the
  * queue of other lanes, so the base rises only so far, and falls back when answers are late behind
  * many requests. Those beyond the limit do not count: they pass while the replica is silent, so a
- * lane that others crowd out would never look light. An update takes the way several times. */
+ * lane that others crowd out would never look light. A walk is slow by its own work. */
 static void adapt_base(struct lane *lane, uint64_t ahead, uint64_t took) {
-    bool may_be_long = lane->kind == LANE_UPDATE || lane->limit <= LANE_FLOOR + LANE_UNIT;
-    uint64_t most = min_u64(took, lane->timeout / (may_be_long ? 4 : 8));
-    bool is_light = ahead < FEW_AHEAD && lane->limit < LANE_FIRST / 2;
+    uint64_t most = min_u64(took, lane->timeout / (lane->limit <= LANE_FLOOR + LANE_UNIT ? 4 : 8));
+    bool is_light = ahead < FEW_AHEAD && lane->limit < LANE_FIRST / 2 && lane->kind != LANE_WALK;
     if (ahead >= MANY_AHEAD && took > lane->threshold)
         set_base(lane, lane->base - (lane->base - lane->least) / 16);
     else if (is_light && took < lane->timeout && lane->base < most && !lane->is_hurried)
         set_base(lane, lane->base + (most - lane->base) / 8);
+}
+
+/* A write meets a processor's queue more often than a read does, so reads would get all of it. */
+static bool crowds_out_writes(const struct lane *lane, struct instant now) {
+    bool does = false, is_near_read = lane->kind == LANE_READ && lane->least <= lane->timeout / 32;
+    for (uint32_t kind = LANE_WRITE; is_near_read && kind <= LANE_UPDATE; kind++)
+        does |= lane[kind].is_full && lane_is_busy(&lane[kind], now) &&
+                lane->held > max_u64(lane[kind].held, LANE_FIRST);
+    return does;
 }
 
 /* A deep cut leaves the replica idle afterwards, so a late answer counts half while it is far from
@@ -59,6 +68,7 @@ __attribute__((noinline)) static void adapt_limit(const struct credit *credit,
     struct lane *lane = ticket->lane;
     lane->is_hurried = instant_before(now, credit->hurried_until[lane->keyspace]);
     set_base(lane, lane->is_hurried ? lane->least : lane->base);
+    took = crowds_out_writes(lane, now) ? 4 * took : took;
     bool is_late = took > lane->threshold;
     uint64_t cost = is_late && took < lane->timeout / 3 ? ticket->cost / 2 : ticket->cost;
     lane->limit += min_u64(cost, lane->limit) * LANE_UNIT / lane->limit;
