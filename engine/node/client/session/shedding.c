@@ -57,7 +57,7 @@ struct instant shedding_note_gone(struct shedding *shedding, struct duration tim
 struct duration shedding_patience(const struct shedding *shedding, struct duration timeout,
                                   struct instant now) {
     bool is_overloaded = instant_before(now, shedding->overloaded_until);
-    /* Else each short pause of a disk after a flood would bring refusals, and they the next. */
+    /* After a flood, refusals at each pause of a disk must not keep the wait short for the next. */
     bool has_just_refused =
         instant_before(after_halves(now, timeout, 1), shedding->overloaded_until);
     bool is_impatient = has_just_refused && instant_before(now, shedding->impatient_until);

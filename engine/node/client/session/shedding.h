@@ -8,7 +8,8 @@
  *                         as many), or a client has lately given up while it waited
  *     a thirty-second     if a client has given up, and most commands of a flood are refused
  *
- * So clients that await each answer get the long time back, if that serves them all. A line that
+ * A client that has given up counts only while the last refusal is less than half a timeout ago.
+ * Clients that await each answer get the long time back, if that serves them all. A line that
  * overflows again belongs to a flood, and would leave a backlog at its end. It stays short for
  * eight timeouts, or until most commands are served.
  *

@@ -105,6 +105,15 @@ static void a_client_that_leaves_shortens_the_line_while_refusals_go_on(void **s
     assert_int_equal(patience(&shedding, 23000), LONG);
 }
 
+static void a_pause_soon_after_a_flood_has_the_long_line(void **state) {
+    (void)state;
+    struct shedding shedding = {0};
+    (void)shedding_note_gone(&shedding, TIMEOUT, at(1000));
+    serve(&shedding, 50, 1000, 5000, true);
+    assert_int_equal(patience(&shedding, 5900), SHORT);
+    assert_int_equal(patience(&shedding, 6100), LONG);
+}
+
 static void a_flood_of_clients_that_leave_has_the_shortest_line(void **state) {
     (void)state;
     struct shedding shedding = {0};
@@ -125,6 +134,7 @@ int main(void) {
         cmocka_unit_test(a_line_that_was_empty_says_nothing_of_what_can_be_served),
         cmocka_unit_test(a_line_that_overflows_again_stays_short_until_most_are_served),
         cmocka_unit_test(a_client_that_leaves_shortens_the_line_while_refusals_go_on),
+        cmocka_unit_test(a_pause_soon_after_a_flood_has_the_long_line),
         cmocka_unit_test(a_flood_of_clients_that_leave_has_the_shortest_line),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
