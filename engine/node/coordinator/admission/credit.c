@@ -111,6 +111,8 @@ static inline void learn(const struct credit *credit, const struct ticket *ticke
     }
     if (took > lane->threshold && took < lane->timeout / 2 && !awaits_slow_syncs(lane))
         find_longer_way(lane, ticket, took);
+    else
+        lane->leap = 0;
     /* A flood has taken far more since that question. But the first of a batch had little ahead,
      * and slow syncs make every answer part of a large batch. */
     uint64_t useful = lane->syncs_slowly ? 2 * load : max_u64(2 * ticket->load, lane->held / 2);
