@@ -81,9 +81,10 @@ static void answer_peer(struct node *node, const struct acknowledgement *item) {
                                           (origin->is_for_all ? (uint32_t)PEER_FLAG_FOR_ALL : 0) |
                                           origin->outbid,
                                  .at = origin->newer};
-    /* The coordinator would take the time of a slow sync for that of a queue. */
+    /* The coordinator would take the time of a slow sync for that of a queue. A shorter time may be
+     * that of a busy processor, and a lane's base rises so far by itself. */
     uint64_t sync = store_sync_time(node->store).nanoseconds;
-    if (sync > node->config.request_timeout.nanoseconds / 16 && origin->durable &&
+    if (sync > node->config.request_timeout.nanoseconds / 6 && origin->durable &&
         cluster_allows(node, PROTOCOL_DEFAULTS))
         reply.sync_time = sync;
     peer_reply(node, origin->link, &reply);
