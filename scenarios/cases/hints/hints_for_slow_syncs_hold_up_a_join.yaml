@@ -4,6 +4,7 @@
 # - ? HINT_WINDOW_BUSY
 # + ? 1
 name: hints_for_slow_syncs_hold_up_a_join
+seed_offset: 20
 duration: 70s
 converge_within: 10m
 cluster: {nodes: 4, founders: 3, auto_commit_after: 0, partitions: 16}

@@ -5,7 +5,7 @@
 # - if (!is_self(node, slot->member))
 # + if (!is_self(node, slot->member) || !tracked)
 name: read_repair_not_itself
-seed_offset: 9
+seed_offset: 39
 duration: 12s
 converge_within: 10s
 cluster:
