@@ -11,10 +11,10 @@ cluster:
   hedge_after: 120ms
   keyspace: {n: {east: 3, west: 3}, linearizable: true}
   node_settings: [{nodes: n1..n3, datacentre: east}, {nodes: n4..n6, datacentre: west}]
-disk: {bandwidth: 200KiB}
+disk: {bandwidth: 140KiB}
 network: {datacentres: [{from: east, to: west, link: {latency: 40ms}}]}
 clients:
-  - &load {name: before, count: 6, start: 2s, stop: 5s, rate: 95, keys: 100000, value_size: 1000,
+  - &load {name: before, count: 6, start: 2s, stop: 5s, rate: 65, keys: 100000, value_size: 1000,
            values: random, mix: {setnx: 1}}
   - {<<: *load, name: flood, start: 5s, stop: 10s, rate: 570}
 expect:
