@@ -5,7 +5,8 @@
  *     none has                        it rises by a sixteenth, until it holds nothing back
  *
  * The limit stays above a sixteenth of what streams used without it. So a node that joins still
- * relieves a cluster that its clients alone overload.
+ * relieves a cluster that its clients alone overload. A trickle, such as a few repaired keys, sets
+ * no limit: it causes no queue, and half of its rate would stop the next stream.
  *
  *     stream_brake_note_queue(&brake);
  *     due = instant_after(due, stream_brake_pause(&brake, bytes, now));
@@ -14,6 +15,11 @@
 #define DUNLIN_NODE_STREAM_BRAKE_H
 
 #include "engine/base/units.h"
+
+enum {
+    STREAM_BRAKE_LEAST = 16 << 10,        /* bytes a second */
+    STREAM_BRAKE_MILLISECONDS_MAX = 4000, /* of holding work back, before the brake looks again */
+};
 
 /* The zero value holds nothing back. */
 struct stream_brake {
