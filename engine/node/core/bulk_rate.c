@@ -129,9 +129,13 @@ void bulk_rate_note_work(struct bulk_rate *rate, enum bulk_work work, uint64_t b
     uint64_t credit = duration_of_milliseconds(CREDIT_MILLISECONDS).nanoseconds;
     struct instant from = {
         max_u64(rate->due[work].nanoseconds, now.nanoseconds - min_u64(now.nanoseconds, credit))};
-    uint64_t pause = max_u64(duration_of_bytes(bytes, bulk_rate_now(rate)).nanoseconds,
-                             stream_brake_pause(&rate->brakes[work], bytes, now).nanoseconds);
-    rate->due[work] = instant_after(from, (struct duration){pause});
+    struct instant paced = instant_after(from, duration_of_bytes(bytes, bulk_rate_now(rate)));
+    /* The brake learns that a queue has gone only when work goes on. So neither a large value nor
+     * the sum of many pauses may hold that off for long. */
+    struct instant braked = instant_earlier(
+        instant_after(from, stream_brake_pause(&rate->brakes[work], bytes, now)),
+        instant_after(now, duration_of_milliseconds(STREAM_BRAKE_MILLISECONDS_MAX)));
+    rate->due[work] = instant_before(paced, braked) ? braked : paced;
     rate->round.bytes[work] += bytes;
     pass_time(rate, now);
 }

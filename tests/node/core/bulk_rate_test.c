@@ -128,6 +128,17 @@ static void one_kind_of_work_does_not_delay_another(void **state) {
     assert_true(instant_reached(now, rate.due[BULK_REPAIR]));
 }
 
+static void the_brake_holds_work_back_for_only_seconds_at_once(void **state) {
+    (void)state;
+    struct instant now = {1000000000};
+    struct bulk_rate rate = {.brakes[BULK_REPAIR] = {.limit = STREAM_BRAKE_LEAST, .began = now}};
+    bulk_rate_note_work(&rate, BULK_REPAIR, 8 * MIB, now);
+    for (uint32_t i = 0; i < 100; i++)
+        bulk_rate_note_work(&rate, BULK_REPAIR, PIECE, now);
+    assert_in_range(duration_between(now, rate.due[BULK_REPAIR]).nanoseconds,
+                    duration_of_seconds(4).nanoseconds, duration_of_seconds(5).nanoseconds);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_rate_settles_below_what_the_machine_bears),
@@ -139,6 +150,7 @@ int main(void) {
         cmocka_unit_test(a_trickle_of_requests_leaves_work_its_speed_unless_it_suffers),
         cmocka_unit_test(the_rate_returns_soon_after_the_usual_tail_is_measured),
         cmocka_unit_test(one_kind_of_work_does_not_delay_another),
+        cmocka_unit_test(the_brake_holds_work_back_for_only_seconds_at_once),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
