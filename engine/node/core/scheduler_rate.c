@@ -82,6 +82,9 @@ bool scheduler_delays_piece(struct scheduler *scheduler, struct task *task, enum
     /* The task that has just sent comes after those that wait, or it would take every piece. */
     struct instant due =
         instant_after(scheduler->piece_due, (struct duration){scheduler->has_sent});
+    /* The automatic rate holds only beside requests. */
+    if (is_automatic(scheduler))
+        due = instant_earlier(due, scheduler->idle_from);
     if (delays)
         scheduler_wake_at(scheduler, task, group, due);
     return delays;

@@ -77,6 +77,20 @@ static void a_second_after_the_last_request_only_a_set_rate_holds(void **state) 
     assert_int_equal(bytes_in_a_second(&sender, false, (struct duration){0}), 100ull * RATE);
 }
 
+static void a_pause_of_the_automatic_rate_ends_when_the_node_is_idle(void **state) {
+    (void)state;
+    struct sender sender;
+    begin(&sender);
+    struct scheduler *scheduler = &sender.scheduler;
+    scheduler->config.repair_rate = SETTING_AUTO;
+    scheduler_begin_step(scheduler, sender.now, sender.now, true);
+    scheduler_note_piece(scheduler, 3ull * BULK_RATE_MIN);
+    assert_true(scheduler_delays_piece(scheduler, &sender.task, GROUP_STREAMING));
+    assert_int_equal(duration_between(sender.now, scheduler_deadline(scheduler)).nanoseconds,
+                     duration_of_milliseconds(SCHEDULER_IDLE_MILLISECONDS).nanoseconds);
+    scheduler_deinit(scheduler);
+}
+
 static void a_busy_machine_sends_a_quarter_and_recovers(void **state) {
     (void)state;
     struct sender sender;
@@ -147,6 +161,7 @@ int main(void) {
         cmocka_unit_test(requests_leave_repairs_so_many_bytes_a_second),
         cmocka_unit_test(they_begin_slowly),
         cmocka_unit_test(a_second_after_the_last_request_only_a_set_rate_holds),
+        cmocka_unit_test(a_pause_of_the_automatic_rate_ends_when_the_node_is_idle),
         cmocka_unit_test(a_busy_machine_sends_a_quarter_and_recovers),
         cmocka_unit_test(a_rate_below_a_piece_holds_on_average),
         cmocka_unit_test(no_limit_is_no_limit),
