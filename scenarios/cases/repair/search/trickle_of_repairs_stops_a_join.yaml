@@ -1,7 +1,8 @@
-# The search has found this, and its cause is not known: the cluster did not converge within
-# 120.000 s after the last fault: partitions still move, by map 16 of n1
-# fails by: convergence
-name: join_stalls_beside_keyspace_changes
+# Large writes queue at slow disks while only a few bytes are repaired. Half of that rate must not
+# become the limit of streams, or the sessions of a join and a change of keyspaces stall for an
+# hour.
+# proof: case trickle_of_repairs_stops_a_refill
+name: trickle_of_repairs_stops_a_join
 duration: 5050580638ns
 seed_offset: 148189
 cluster:

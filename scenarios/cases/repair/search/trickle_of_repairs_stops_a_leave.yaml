@@ -1,7 +1,8 @@
-# The search has found this, and its cause is not known: the cluster did not converge within
-# 120.000 s after the last fault: n2 still keeps 3 hints: k288 for n1, k261 for n1, k246 for n1
-# fails by: convergence
-name: hints_stay_after_the_last_fault
+# Writes queue while only a few bytes are repaired. Half of that rate must not become the limit of
+# streams, or n1 cannot leave. The hints for n1 then stay too, because they wait for the joint
+# phase.
+# proof: case trickle_of_repairs_stops_a_refill
+name: trickle_of_repairs_stops_a_leave
 duration: 4208441260ns
 seed_offset: 503851
 cluster:

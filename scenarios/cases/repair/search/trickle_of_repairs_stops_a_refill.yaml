@@ -1,8 +1,19 @@
-# The search has found this, and its cause is not known: nothing has been wrong for 51.570 s, and
-# requests still fail through n1, a read: -UNAVAILABLE too few replicas can be reached: too few
-# replicas of the key answered the read
-# fails by: availability
-name: reads_fail_after_a_lost_disk
+# A write queues at n1 while it has repaired only a few bytes. Half of that rate must not become the
+# limit of its streams: the next piece would take a quarter of an hour, and until n3 has refilled,
+# the reads that need it fail.
+# proof: engine/node/core/stream_brake.c
+# - used / 2 < STREAM_BRAKE_LEAST || milliseconds
+# + milliseconds
+# proof: engine/node/core/stream_brake.c
+# - max_u64(used / LEAST_PART, STREAM_BRAKE_LEAST)
+# + 1 + used / LEAST_PART
+# proof: engine/node/core/bulk_rate.c
+# - instant_after(now, duration_of_milliseconds(STREAM_BRAKE_MILLISECONDS_MAX))
+# + INSTANT_NEVER
+# proof: engine/node/core/scheduler_rate.c
+# - due = instant_earlier(due, scheduler->idle_from);
+# + {}
+name: trickle_of_repairs_stops_a_refill
 duration: 2707ms
 converge_within: 180s
 seed_offset: 736840
