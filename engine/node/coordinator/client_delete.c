@@ -70,12 +70,11 @@ bool delete_has_come_back(struct node *node, const struct request *request) {
     return find_own_timestamp(node, request, &known) && !timestamp_is_later(request->put.at, known);
 }
 
-/* This node has all that the query has found, and the first copy has not come. */
-bool delete_can_count_here(struct node *node, const struct request *request) {
-    struct timestamp known;
-    return find_own_timestamp(node, request, &known) &&
-           timestamp_is_later(request->put.at, known) &&
-           !timestamp_is_later(request->put.latest, known);
+/* This node had all that the query has found, and the first copy had not come. Only the mint can
+ * tell, because the first copy may arrive while the second waits for the store. */
+bool delete_has_counted_here(const struct request *request, const struct replica_mint *mint) {
+    return timestamp_is_later(request->put.at, mint->found) &&
+           !timestamp_is_later(request->put.latest, mint->found);
 }
 
 /* A second copy may have found the tombstone of the first. Only the replica that has minted the

@@ -8,6 +8,8 @@ enum { CLOCK_BOUND_WAIT_DIVISOR = 8 }; /* of request_timeout */
 
 static void take_minted(struct node *node, struct request *request,
                         const struct replica_mint *mint) {
+    if (request->put.handed_number != 0 && delete_has_counted_here(request, mint))
+        request->put.untold_counts = 0;
     request->write.dot = mint->dot;
     request->put.at = mint->at;
     request->put.latest = timestamp_later(request->put.latest, mint->latest);
@@ -15,7 +17,8 @@ static void take_minted(struct node *node, struct request *request,
     request->write.existed |= mint->existed;
     request->write.outbid |= mint->outbid;
     request->put.has_company = mint->has_company;
-    request->put.lacks_found_value = request->put.has_found_value && mint->had_nothing_newer;
+    request->put.lacks_found_value = request->put.deletes && request->put.has_found_value &&
+                                     !timestamp_is_later(mint->found, request->put.deleted);
     put_expose(&request->put);
     write_round_begin(node, request, mint->sequence);
 }

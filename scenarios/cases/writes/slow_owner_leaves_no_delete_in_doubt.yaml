@@ -1,8 +1,8 @@
 # The owner gets DELs late, so their nodes take them back. One that then finds the tombstone of
 # another client's DEL knows that its count is 0, and must not end in doubt.
-# proof: engine/node/coordinator/coordinator_hand.c
-# - if (delete_can_count_here(node, request))
-# + if (false)
+# proof: engine/node/coordinator/coordinator_put_mint.c
+# - && delete_has_counted_here(request, mint))
+# + && false)
 name: slow_owner_leaves_no_delete_in_doubt
 duration: 8s
 cluster: {nodes: 3, partitions: 1}

@@ -1,7 +1,9 @@
-# The search has found this, and its cause is not known: DEL #14 and those beside it count 0, but
-# eraser28 held one value
-# fails by: redis_model
-name: hedged_delete_counts_no_value
+# n2 takes a DEL back from the slow owner, and waits for room in its store. Meanwhile the owner's
+# tombstone arrives, so n2 finds no value. The reply must not be 0.
+# proof: engine/node/coordinator/coordinator_hand.c
+# - put->handed_number = request->number;
+# + put->untold_counts = 0;
+name: first_delete_passes_its_hedge
 duration: 2719509839ns
 converge_within: 199200ms
 seed_offset: 952510
