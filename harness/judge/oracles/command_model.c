@@ -20,10 +20,15 @@ static enum doubt kind_of(const struct ordered_command *command) {
     return command->need == NEEDS_VALUE ? DOUBT_LEASE : DOUBT_DATED_VALUE;
 }
 
+/* An increment that leaves the deadline alone counts only by its amount. */
+static bool has_kind(const struct ordered_command *command) {
+    return command->effect == LEAVES_VALUE || command->deadline_effect != KEEPS_DEADLINE;
+}
+
 void doubts_add(struct doubts *doubts, const struct ordered_command *command) {
     if (command->effect == LEAVES_VALUE && command->need == NEEDS_VALUE && command->found.exists)
         *LIST_ADD(&doubts->comparisons) = *command;
-    else if (command->effect == LEAVES_VALUE || command->deadline_effect != KEEPS_DEADLINE)
+    else if (has_kind(command))
         doubts->begun[kind_of(command)]++;
     if (command->effect != ADDS_AMOUNT)
         return;
@@ -36,6 +41,8 @@ void doubts_add(struct doubts *doubts, const struct ordered_command *command) {
 /* Those that a situation has used may have been the ones that have lapsed. */
 void doubts_lapse(struct doubts *doubts, const struct ordered_command *command,
                   struct situations *possible) {
+    if (!has_kind(command))
+        return;
     enum doubt kind = kind_of(command);
     doubts->lapsed[kind]++;
     for (uint32_t i = 0; i < possible->count; i++)

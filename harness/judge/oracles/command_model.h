@@ -49,7 +49,7 @@ struct situations {
 };
 
 void doubts_add(struct doubts *doubts, const struct ordered_command *command);
-/* The write, which has no condition and adds nothing, can no longer take effect. */
+/* The write, which has no condition, can no longer take effect. An amount stays possible. */
 void doubts_lapse(struct doubts *doubts, const struct ordered_command *command,
                   struct situations *possible);
 void doubts_deinit(struct doubts *doubts);

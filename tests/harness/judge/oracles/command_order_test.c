@@ -111,6 +111,15 @@ static void a_plain_write_explains_nothing_once_it_has_lapsed(void **state) {
         HAS_ORDER(delete, CAS(1, 2, ABSENT, 1), CAS(3, 4, ABSENT, 2), CAS(5, 6, ABSENT, 3)));
 }
 
+static void an_increment_that_lapses_uses_up_no_change_of_a_deadline(void **state) {
+    (void)state;
+    struct ordered_command increment = INCR_IN_DOUBT(0, 1);
+    struct ordered_command expire = COMMAND(3, DOUBT, .deadline_effect = SETS_DEADLINE);
+    increment.lapses_at = 2;
+    assert_true(HAS_ORDER(increment, SET(1, 2, 1), expire, CAS(4, 5, ABSENT, 2)));
+    assert_false(HAS_ORDER(increment, SET(1, 2, 1), CAS(4, 5, ABSENT, 2)));
+}
+
 static void a_lease_in_doubt_takes_only_a_free_key(void **state) {
     (void)state;
     struct ordered_command lease =
@@ -131,6 +140,7 @@ int main(void) {
         cmocka_unit_test(clearing_a_deadline_is_a_change_only_if_there_is_one),
         cmocka_unit_test(a_comparison_in_doubt_may_leave_the_deadline_that_a_later_value_keeps),
         cmocka_unit_test(a_plain_write_explains_nothing_once_it_has_lapsed),
+        cmocka_unit_test(an_increment_that_lapses_uses_up_no_change_of_a_deadline),
         cmocka_unit_test(a_lease_in_doubt_takes_only_a_free_key),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,7 +1,9 @@
-# The search has found this, and its cause is not known: SET NX #4 of oj:30, begun at 0.503458 s,
-# succeeded, and fits no sequence of the conditional writes and deletes before it
-# fails by: serial_updates
-name: expired_sorted_set_fits_no_sequence
+# A decrement from before the upgrade counts as in doubt, and lapses with the next write. A GETEX
+# then lets the key expire, so SET NX may succeed. The lapse must not use up that GETEX.
+# proof: harness/judge/oracles/command_model.c
+# - if (!has_kind(command)) return;
+# +
+name: increment_lapses_before_a_deadline
 duration: 535600us
 converge_within: 231600ms
 seed_offset: 797293
