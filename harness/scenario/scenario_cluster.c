@@ -274,7 +274,7 @@ static bool stores_string(enum client_action action) {
     return action == ACTION_PUT || action == ACTION_MERGE;
 }
 
-/* DSET has no other spelling. */
+/* DSET has no other spelling. An audit sends it to the keys of all groups. */
 static bool may_hold_string(const struct scenario *scenario, struct bytes key) {
     struct key_name name = full_key_split(key);
     bool may = false;
@@ -282,7 +282,7 @@ static bool may_hold_string(const struct scenario *scenario, struct bytes key) {
         const struct client_group *group = &scenario->groups[i];
         for (enum client_action action = 0; action < ACTION_FIRST_OF_TYPES; action++)
             may |= group->mix[action] != 0 && stores_string(action) &&
-                   bytes_start_with(name.name, bytes_of_text(group->key_prefix));
+                   (group->audits || bytes_start_with(name.name, bytes_of_text(group->key_prefix)));
     }
     for (uint32_t i = 0; i < scenario->operation_count && !may; i++)
         may = stores_string(scenario->operations[i].action);
