@@ -15,6 +15,7 @@ struct roll {
     const struct scenario *scenario;
     enum membership_state members[SCENARIO_NODES_MAX];
     bool is_lost[SCENARIO_NODES_MAX], is_forced_out[SCENARIO_NODES_MAX];
+    bool was_forced_out[SCENARIO_NODES_MAX]; /* also if an empty machine has taken its place */
     bool was_last_there[SCENARIO_NODES_MAX]; /* Its data centre was given up with it. */
     bool is_serving[SCENARIO_NODES_MAX];     /* by the newest map that was heard of */
     bool awaits_force;
@@ -132,7 +133,7 @@ static void note_serving(struct roll *roll, const struct cluster_map *map) {
 }
 
 void roll_force_out(struct roll *roll, uint32_t node) {
-    roll->is_forced_out[node] = roll->awaits_force = true;
+    roll->is_forced_out[node] = roll->was_forced_out[node] = roll->awaits_force = true;
     choose_heir(roll);
 }
 
@@ -148,11 +149,20 @@ bool roll_has_forced_out(const struct roll *roll, struct bytes datacentre) {
     return has;
 }
 
-static void note_lost_centres(struct roll *roll, const struct map_contents *forced) {
+/* A command that has named the node may succeed after an empty machine has taken its place. */
+static bool is_given_up_late(const struct roll *roll, const struct cluster_map *map,
+                             uint32_t node) {
+    uint16_t member = place_of(roll, map, node);
+    return roll->was_forced_out[node] && !roll->is_forced_out[node] && member != MAP_MEMBER_NONE &&
+           cluster_map_contents(map)->members[member].standing == STANDING_LOST;
+}
+
+static void note_lost_centres(struct roll *roll, const struct cluster_map *map, bool ends_wait) {
+    const struct map_contents *forced = cluster_map_contents(map);
     for (uint32_t i = 0; i < roll->scenario->cluster.node_count; i++) {
         struct bytes datacentre = bytes_of_text(roll->scenario->cluster.nodes[i].datacentre);
-        bool is_empty = roll->is_forced_out[i];
-        for (uint32_t j = 0; j < forced->member_count; j++)
+        bool is_empty = (ends_wait && roll->is_forced_out[i]) || is_given_up_late(roll, map, i);
+        for (uint32_t j = 0; is_empty && j < forced->member_count; j++)
             is_empty &= forced->members[j].standing == STANDING_LOST ||
                         !bytes_equal(forced->members[j].datacentre, datacentre);
         roll->was_last_there[i] |= is_empty;
@@ -191,8 +201,7 @@ void roll_hear(struct roll *roll, const struct cluster_map *map) {
     note_serving(roll, map);
     if (roll->awaits_force)
         choose_heir(roll);
-    if (has_awaited_force && !roll->awaits_force)
-        note_lost_centres(roll, cluster_map_contents(map));
+    note_lost_centres(roll, map, has_awaited_force && !roll->awaits_force);
     roll->is_stuck &= !has_awaited_force || roll->awaits_force;
     if (removes)
         roll->removal = roll->version_heard;

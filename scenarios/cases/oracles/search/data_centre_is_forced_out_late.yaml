@@ -1,7 +1,9 @@
-# The search has found this, and its cause is not known: the 2 copies of jz:0 lie on 2 hosts, and
-# could lie on 0
-# fails by: placement
-name: placement_after_a_data_centre_is_forced_out
+# West is destroyed, and so is east before `give-up --force --move-to east` is through. Empty
+# machines take all places, and then the command succeeds. The keyspace now belongs in east.
+# proof: harness/clients/roll.c
+# - || is_given_up_late(roll, map, i);
+# + || (false && is_given_up_late(roll, map, i));
+name: data_centre_is_forced_out_late
 seed_offset: 885121
 cluster:
   forms_first: false
