@@ -77,6 +77,14 @@ bool delete_has_counted_here(const struct request *request, const struct replica
            !timestamp_is_later(request->put.latest, mint->found);
 }
 
+/* The replica that has shown the value may have failed since. The minter has no tombstone that is
+ * later than the value, so it would have counted the value if it had held a copy. */
+bool delete_counts_by_query(const struct request *request) {
+    const struct quorum_round *round = &request->round;
+    return request->put.lacks_found_value && request->put.has_seen_live &&
+           (quorum_to_read(&round->quorum) & ~quorum_round_slots(round, SLOT_ANSWERED)) != 0;
+}
+
 /* A second copy may have found the tombstone of the first. Only the replica that has minted the
  * first knows whether it, or another client's DEL, has removed the value. */
 static bool is_count_unknown(const struct request *request) {

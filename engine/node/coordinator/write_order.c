@@ -38,8 +38,12 @@ bool write_order_pass(struct node *node, struct request *request, struct timesta
 }
 
 bool write_order_end_query(struct node *node, struct request *request) {
+    request->put.has_found_value = timestamp_is_later(request->put.latest, request->put.deleted);
+    request->put.has_seen_live &= request->put.has_found_value && request->put.deletes;
     if (request->from_peer) {
-        request_reply(node, request, &(struct peer_message){.at = request->put.latest});
+        struct peer_message reply = {.at = request->put.latest,
+                                     .flags = request->put.has_seen_live ? PEER_FLAG_LIVE : 0};
+        request_reply(node, request, &reply);
         request_release(node, request);
         return false;
     }
@@ -50,7 +54,6 @@ bool write_order_end_query(struct node *node, struct request *request) {
         request_refuse(node, request, OPERATION_BUSY, WRITE_ORDER_TOO_LATE);
         return false;
     }
-    request->put.has_found_value = timestamp_is_later(request->put.latest, request->put.deleted);
     put_set_stage(&request->put, STAGE_ORDERED);
     return true;
 }

@@ -76,17 +76,28 @@ bool write_query_judge(struct node *node, struct request *request) {
     return false;
 }
 
+struct query_answer query_answer_of(const struct replica_answer *own) {
+    return (struct query_answer){own->status, own->known, {own->held}, own->is_live};
+}
+
+void write_query_note(struct put_state *put, struct query_answer answer) {
+    if (timestamp_is_later(answer.latest, put->latest))
+        put->has_seen_live = answer.is_live;
+    else if (answer.latest.value == put->latest.value)
+        put->has_seen_live |= answer.is_live;
+    put->latest = timestamp_later(put->latest, answer.latest);
+    put->deleted = timestamp_later(put->deleted, answer.deleted);
+}
+
 bool write_query_take(struct node *node, struct request *request, uint32_t member,
-                      enum peer_status status, struct timestamp latest, uint64_t deleted) {
+                      struct query_answer answer) {
     struct round_slot *slot = quorum_round_asked_slot(&request->round, member);
     if (slot == NULL)
         return false;
-    if (status == PEER_OK) {
-        request->put.latest = timestamp_later(request->put.latest, latest);
-        request->put.deleted = timestamp_later(request->put.deleted, (struct timestamp){deleted});
-    }
-    if (status != PEER_OTHER_MAP)
-        quorum_round_take(&request->round, slot, status == PEER_OK);
+    if (answer.status == PEER_OK)
+        write_query_note(&request->put, answer);
+    if (answer.status != PEER_OTHER_MAP)
+        quorum_round_take(&request->round, slot, answer.status == PEER_OK);
     else if (request_gives_map(node, member, &slot->refusals))
         ask(node, request, slot);
     return true;
@@ -101,7 +112,7 @@ static bool ask_self(struct node *node, struct request *request) {
                                 .origin = {.kind = ORIGIN_REQUEST, .number = request->number}};
     struct replica_answer answer = replica_read(node, &read);
     return answer.origin.kind == ORIGIN_REQUEST &&
-           write_query_take(node, request, node->self, answer.status, answer.known, answer.held) &&
+           write_query_take(node, request, node->self, query_answer_of(&answer)) &&
            (is_sloppy(request) ? delete_has_heard_enough(node, request)
                                : quorum_round_query_is_met(&request->round));
 }

@@ -1,8 +1,8 @@
 # Only n1 has the values: n3 has missed them, and n2 has lost its disk. These two acknowledge a DEL
 # before n1, which has shown the value to its query. The count must still be 1.
-# proof: engine/node/coordinator/write_round.c
-# - || delete_awaits_value(request))
-# + || (false && delete_awaits_value(request)))
+# proof: engine/node/coordinator/coordinator_put_mint.c
+# - = request->put.deletes && request->put.has_found_value &&
+# + = false &&
 # unit test: absence_test
 name: delete_outruns_the_only_copy
 duration: 6s

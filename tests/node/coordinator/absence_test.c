@@ -123,9 +123,9 @@ static void a_fallback_stores_a_delete_and_does_not_count_it(void **state) {
     small_cluster_destroy(cluster);
 }
 
-/* A read asks all three, so it finds the value. The owner alone is a quorum for the write. */
-static void a_delete_waits_for_the_replica_that_has_shown_the_value(void **state) {
-    (void)state;
+/* Only the last replica has the key. A read asks all three, so it finds the value. The owner alone
+ * is a quorum for a write. */
+static struct small_cluster *with_one_copy(const char *milliseconds) {
     struct small_cluster *cluster = small_cluster_create(&(struct small_cluster_options){
         .nodes = 3, .n = 3, .r = 3, .w = 1, .configure = no_repair});
     small_cluster_start_all(cluster);
@@ -133,14 +133,45 @@ static void a_delete_waits_for_the_replica_that_has_shown_the_value(void **state
     for (uint32_t place = 0; place < 2; place++)
         small_cluster_cut(cluster, holder, small_cluster_owner(cluster, "k", place));
     small_cluster_run(cluster, duration_of_milliseconds(1));
-    assert_string_equal(small_cluster_ask(cluster, holder, "SET", "k", "v", NULL), "+OK");
+    assert_string_equal(
+        small_cluster_ask(cluster, holder, "SET", "k", "v", "PX", milliseconds, NULL), "+OK");
     for (uint32_t place = 0; place < 2; place++)
         small_cluster_join(cluster, holder, small_cluster_owner(cluster, "k", place));
     small_cluster_run(cluster, duration_of_seconds(5));
+    return cluster;
+}
+
+static void a_delete_waits_for_the_replica_that_has_shown_the_value(void **state) {
+    (void)state;
+    struct small_cluster *cluster = with_one_copy("60000");
     uint32_t other = small_cluster_owner(cluster, "k", 1);
     assert_string_equal(small_cluster_ask(cluster, other, "DEL", "k", NULL), ":1");
     assert_string_equal(small_cluster_ask(cluster, other, "DEL", "k", NULL), ":0");
     small_cluster_destroy(cluster);
+}
+
+/* The holder answers the query, and crashes while that of the second replica is held back. */
+static void expect_count_without_holder(const char *milliseconds, uint32_t place,
+                                        const char *count) {
+    struct small_cluster *cluster = with_one_copy(milliseconds);
+    uint32_t asked = small_cluster_owner(cluster, "k", place);
+    uint32_t other = small_cluster_owner(cluster, "k", 1 - place);
+    small_cluster_stall(cluster, other, asked, true);
+    small_cluster_send(cluster, asked, "DEL", "k", NULL);
+    small_cluster_run(cluster, duration_of_milliseconds(1));
+    crash_owner(cluster, 2);
+    small_cluster_stall(cluster, other, asked, false);
+    small_cluster_run(cluster, duration_of_seconds(2));
+    assert_string_equal(small_cluster_reply(cluster, asked), count);
+    small_cluster_destroy(cluster);
+}
+
+static void a_delete_counts_a_live_value_whose_only_replica_fails(void **state) {
+    (void)state;
+    for (uint32_t place = 0; place < 2; place++) {
+        expect_count_without_holder("60000", place, ":1");
+        expect_count_without_holder("4900", place, ":0");
+    }
 }
 
 static void small_tables(struct node_config *config) {
@@ -205,6 +236,7 @@ int main(void) {
         cmocka_unit_test(a_delete_answers_no_zero_where_a_read_is_refused),
         cmocka_unit_test(a_fallback_stores_a_delete_and_does_not_count_it),
         cmocka_unit_test(a_delete_waits_for_the_replica_that_has_shown_the_value),
+        cmocka_unit_test(a_delete_counts_a_live_value_whose_only_replica_fails),
         cmocka_unit_test(a_node_that_comes_into_doubt_while_it_reads_does_not_answer),
         cmocka_unit_test(a_node_that_comes_into_doubt_while_it_reads_asks_the_others),
     };
