@@ -344,6 +344,7 @@
     X(DATABASES_COUNTED, "a node has counted each database's keys in a partition")                 \
     X(DATABASE_COUNT_MEETS_WRITE, "a key comes or goes behind the scan that counts it")            \
     X(CUTOFF_WITHOUT_MEMBER, "a flush takes its timestamp without the clock of some member")       \
+    X(FLUSHES_SHARE_LISTING, "a flush leaves its keys to a later one that has waited with it")     \
     X(LISTED_KEY_SPARED, "a flush passes over a key that was written after it began")              \
     X(DELETE_SPARES_KEY, "the delete of a flush finds the key written since its listing")          \
     X(PAGE_DELETED, "all replicas have stored the deletes of a page of keys")                      \

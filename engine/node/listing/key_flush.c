@@ -37,8 +37,9 @@ struct key_flush {
     uint64_t map; /* that `asked.keyspaces` goes by */
     struct page_start page, next_page;
     struct flush_cutoff cutoff;
-    enum { AWAITS_CLOCKS, PAGE_UNLISTED, PAGE_LISTED, PAGE_IS_LAST } state;
-    struct flush_pages whole; /* These are deleted first, and what fails joins `keys`. */
+    enum { AWAITS_CLOCKS, AWAITS_TURN, FOLLOWS, PAGE_UNLISTED, PAGE_LISTED, PAGE_IS_LAST } state;
+    const struct key_flush *leader; /* FOLLOWS: the later flush that does its work too */
+    struct flush_pages whole;       /* These are deleted first, and what fails joins `keys`. */
     uint32_t lists_key_by_key;
     struct buffer keys; /* of the page: struct flushed_key, encoded */
     struct reader unsent;
@@ -86,6 +87,49 @@ static bool is_abandoned(const struct node *node, const struct key_flush *flush)
     return link == NULL || link->may_be_gone;
 }
 
+static bool have_same_keys(const struct key_flush *a, const struct key_flush *b) {
+    return a->asked.databases == b->asked.databases &&
+           bytes_equal(buffer_bytes(&a->patterns), buffer_bytes(&b->patterns));
+}
+
+static void list_page(struct node *node, struct key_flush *flush, bool yields);
+
+/* Flushes that ran side by side would each list and delete every key. So one runs at a time. The
+ * newest of those that wait has asked for the clocks last, so it deletes all that they must. */
+static void begin_next(struct node *node, const struct key_flush *like) {
+    struct key_flush *newest = NULL;
+    for (struct key_flush *other = node->flushes; other != NULL; other = other->next) {
+        if (other->state >= PAGE_UNLISTED && have_same_keys(other, like))
+            return;
+    }
+    for (struct key_flush *other = node->flushes; other != NULL; other = other->next) {
+        if (other->state != AWAITS_TURN || !have_same_keys(other, like))
+            continue;
+        MARK_IF(node, newest != NULL, FLUSHES_SHARE_LISTING);
+        other->state = FOLLOWS;
+        other->leader = newest;
+        newest = newest == NULL ? other : newest;
+    }
+    if (newest != NULL)
+        list_page(node, newest, false);
+}
+
+/* An answer may let its client begin another flush, so the list is searched anew for each. */
+static void answer_followers(struct node *node, const struct key_flush *leader,
+                             struct operation_result result) {
+    result.cursor = 0;
+    for (struct key_flush *other = node->flushes; other != NULL;) {
+        if (other->leader != leader) {
+            other = other->next;
+            continue;
+        }
+        *find(node, other->timer.owner) = other->next;
+        node->complete(node, other->asked.link, other->asked.tag, &result);
+        destroy(other);
+        other = node->flushes;
+    }
+}
+
 static void end(struct node *node, struct key_flush *flush) {
     CHECK(flush->under_way == 0 && flush->timer.position == 0);
     struct operation_result result = {.status = flush->failure, .cursor = flush->deleted};
@@ -100,6 +144,8 @@ static void end(struct node *node, struct key_flush *flush) {
     result.reason = (const char *)flush->reason.data;
     *find(node, flush->timer.owner) = flush->next;
     node->complete(node, flush->asked.link, flush->asked.tag, &result);
+    answer_followers(node, flush, result);
+    begin_next(node, flush);
     destroy(flush);
 }
 
@@ -385,7 +431,8 @@ static void end_wait_for_clocks(struct node *node, struct key_flush *flush) {
     deadlines_cancel(&node->deadlines, &flush->timer);
     flush_cutoff_set(node, &flush->cutoff);
     flush->tries = 0;
-    list_page(node, flush, false);
+    flush->state = AWAITS_TURN;
+    begin_next(node, flush);
 }
 
 /* Writes that begin during the wait are deleted too. So it is short for a single member, without

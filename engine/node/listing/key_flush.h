@@ -4,6 +4,8 @@
  * and the replica that mints a delete looks again. Keys with the same replicas are deleted together
  * (flush_pages.h), and the others one by one.
  *
+ * Flushes of the same keys run one after the other, and all that wait share the next listing.
+ *
  * The node owns a flush, so it goes on when its client leaves. Whatever fails is tried again
  * after a pause. Keys that keep failing are left behind, and a page that cannot be listed ends it.
  * After a page with a gap (listing_merge.h) it deletes all that it finds, and then fails.
