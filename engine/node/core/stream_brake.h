@@ -17,7 +17,7 @@
 #include "engine/base/units.h"
 
 enum {
-    STREAM_BRAKE_LEAST = 16 << 10,        /* bytes a second */
+    STREAM_BRAKE_LEAST = 4 << 10,         /* bytes a second */
     STREAM_BRAKE_MILLISECONDS_MAX = 4000, /* of holding work back, before the brake looks again */
 };
 
