@@ -63,7 +63,7 @@ static const struct quorum *find_route(struct node *node, struct bytes key,
 /* Without credit, single deletes can spare a replica that is behind. */
 bool delete_page_route(struct node *node, struct bytes key, struct page_route *route) {
     return find_route(node, key, route) != NULL &&
-           admission_gate(node, key, ADMISSION_WRITE, (struct admission_turn){0}) == NULL;
+           admission_gate(node, key, ADMISSION_WRITE, ADMISSION_IS_NEW) == NULL;
 }
 
 /* --- the end ---------------------------------------------------------------------------------- */

@@ -51,7 +51,6 @@ static void ask(struct node *node, struct request *proposal, uint32_t member, ui
     }
     admission_ask(node, proposal, member, message.kind == PEER_WRITE ? LANE_WRITE : LANE_READ,
                   proposal->number);
-    slow_members_ask(node, member, proposal->number);
     if (peer_send(node, member, &message))
         proposer_await(proposer, place);
     else

@@ -1,8 +1,8 @@
 # After the first late answers, a lane to another region still had unused credit. The flood took it,
 # and the queue on the line grew beyond the timeout.
 # proof: engine/node/coordinator/admission/credit.c
-# - max_u64(useful, LANE_FIRST)
-# + max_u64(16 * useful, LANE_FIRST)
+# - max_u64(useful, LANE_FIRST /
+# + max_u64(16 * useful, LANE_FIRST /
 name: late_answer_voids_unused_credit
 duration: 10s
 converge_within: 600s

@@ -1,7 +1,7 @@
 # Each of many nodes has little credit with the replicas of one key, but together they have far too
 # much. A replica must refuse some of what is forwarded, or those writes end in doubt.
 # proof: engine/node/coordinator/admission/admission.c
-# - return lane->held >= 2 * lane->limit + LANE_FIRST &&
+# - return lane->held >= lane->limit + margin &&
 # + return false &&
 name: many_nodes_forward_one_key
 duration: 10s

@@ -1,7 +1,7 @@
 # With one of three nodes down, each write needs the other two. It must wait for credit with both,
 # or nothing limits the queues of their disks.
 # proof: engine/node/coordinator/admission/admission_gate.c
-# - return lane->is_full || lane->first != NULL;
+# - return lane->is_full || (turn == ADMISSION_IS_NEW && lane->first != NULL);
 # + return false;
 name: overload_with_a_replica_down
 duration: 11s

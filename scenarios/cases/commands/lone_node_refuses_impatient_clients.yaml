@@ -1,8 +1,8 @@
 # A single node lets writers wait for its disk without a deadline. These give up after a second, so
 # it served only those that had left.
 # proof: engine/node/client/session/admission_queue.c
-# - are_patient && admission_outwaits_store(node)
-# + (are_patient || true) && admission_outwaits_store(node)
+# - lane_is_for_writes(line) && are_patient
+# + lane_is_for_writes(line)
 name: lone_node_refuses_impatient_clients
 duration: 7s
 cluster: {nodes: 1, partitions: 16}

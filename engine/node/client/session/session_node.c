@@ -55,7 +55,7 @@ void node_ask_slice(struct node *node, struct link_id link) {
 }
 
 bool node_outwaits_store(const struct node *node) {
-    return admission_outwaits_store(node);
+    return admission_outwaits_store(node, node->coordinator->write_admitted_at);
 }
 
 size_t node_prefetch_requests(struct node *node, uint8_t database, struct bytes input) {

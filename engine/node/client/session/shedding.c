@@ -47,20 +47,13 @@ void shedding_note_refusal(struct shedding *shedding, struct duration timeout, s
     shedding->overloaded_until = after_halves(now, timeout, 2);
 }
 
-struct instant shedding_note_gone(struct shedding *shedding, struct duration timeout,
-                                  struct instant now) {
-    shedding_note_refusal(shedding, timeout, now);
-    return shedding->impatient_until = after_halves(now, timeout, 32);
-}
-
 /* With what a timely request takes, the client has its answer within the timeout. */
 struct duration shedding_patience(const struct shedding *shedding, struct duration timeout,
-                                  struct instant now) {
+                                  bool has_left, struct instant now) {
     bool is_overloaded = instant_before(now, shedding->overloaded_until);
     /* After a flood, refusals at each pause of a disk must not keep the wait short for the next. */
-    bool has_just_refused =
-        instant_before(after_halves(now, timeout, 1), shedding->overloaded_until);
-    bool is_impatient = has_just_refused && instant_before(now, shedding->impatient_until);
+    bool is_impatient =
+        has_left && instant_before(after_halves(now, timeout, 1), shedding->overloaded_until);
     if (is_impatient && shedding->refuses_most)
         return (struct duration){timeout.nanoseconds / 32};
     bool is_crowded =

@@ -26,16 +26,14 @@ struct shedding {
     uint32_t refused;               /* in this half */
     bool was_empty;                 /* in this half, so more could have been served */
     bool refuses_most;              /* in the half before */
-    struct instant period_ends, overloaded_until, short_until, flooded_until, impatient_until;
+    struct instant period_ends, overloaded_until, short_until, flooded_until;
 };
 
 void shedding_note_waiter(struct shedding *shedding, struct duration timeout, struct instant now);
 void shedding_note_served(struct shedding *shedding, struct duration timeout, struct instant now);
 void shedding_note_refusal(struct shedding *shedding, struct duration timeout, struct instant now);
-/* A client has left after a wait. Returns until when others may be as impatient. */
-struct instant shedding_note_gone(struct shedding *shedding, struct duration timeout,
-                                  struct instant now);
+/* `has_left`: a client of the keyspace has lately given up. */
 struct duration shedding_patience(const struct shedding *shedding, struct duration timeout,
-                                  struct instant now);
+                                  bool has_left, struct instant now);
 
 #endif

@@ -1,6 +1,5 @@
 /* Which lane a command waits for, and which replicas a request does without. */
 #include "engine/base/mark.h"
-#include "engine/node/coordinator/admission/update_owner.h"
 #include "engine/node/coordinator/coordinator_internal.h"
 #include "engine/store/store_turns.h"
 
@@ -52,11 +51,10 @@ static bool others_suffice(struct node *node, const struct quorum *plan, struct 
 /* --- before a command begins ------------------------------------------------------------------ */
 
 /* A whole line may overdraw at once, so the margin is small. */
-static bool is_closed(const struct lane *lane, struct admission_turn turn) {
-    if (turn.lane == NULL)
-        return lane->is_full || lane->first != NULL;
-    bool overdraws = turn.overdraws && lane != turn.lane;
-    return overdraws ? lane->held >= lane->limit + lane->limit / 4 + LANE_UNIT : lane->is_full;
+static bool is_closed(const struct lane *lane, enum admission_turn turn) {
+    if (turn == ADMISSION_OVERDRAWS)
+        return lane->held >= lane->limit + lane->limit / 4 + LANE_UNIT;
+    return lane->is_full || (turn == ADMISSION_IS_NEW && lane->first != NULL);
 }
 
 /* A busy replica answers in batches, and is often silent for its threshold. Commands that pass a
@@ -69,7 +67,7 @@ static bool seems_stopped(const struct lane *lane, struct instant now) {
 /* All replicas must have credit, unless the others make a quorum, and are idle or all that is left
  * to answer. This node's own lane always counts for writes, since it alone has their sum. */
 static struct lane *replicas_gate(struct node *node, const struct quorum *plan, uint32_t usable,
-                                  enum lane_kind kind, struct admission_turn turn) {
+                                  enum lane_kind kind, enum admission_turn turn) {
     unsigned needed = kind == LANE_READ ? QUORUM_OF_READ : QUORUM_OF_WRITE;
     struct lane *awaited = NULL;
     uint32_t closed = 0, stopped = 0;
@@ -100,7 +98,7 @@ static struct lane *replicas_gate(struct node *node, const struct quorum *plan, 
 }
 
 static struct lane *forward_gate(struct node *node, const struct quorum *plan, uint32_t takers,
-                                 struct admission_turn turn) {
+                                 enum admission_turn turn) {
     struct lane *closed = &admission_lanes(node, plan->keyspace, node->self)[LANE_FORWARD];
     if (is_closed(closed, turn))
         return closed;
@@ -117,7 +115,7 @@ static struct lane *forward_gate(struct node *node, const struct quorum *plan, u
 /* An update's lane learns of a queue only after several round trips. The updates that this node
  * owns meet the same queue, so its lanes for writes show it sooner, unless syncs are slow. */
 static struct lane *update_gate(struct node *node, const struct quorum *plan, uint32_t usable,
-                                struct admission_turn turn) {
+                                enum admission_turn turn) {
     uint32_t owner = update_first_owner(node, plan, usable, false);
     if (owner == MEMBER_NONE)
         return NULL;
@@ -129,7 +127,7 @@ static struct lane *update_gate(struct node *node, const struct quorum *plan, ui
 }
 
 struct lane *admission_gate(struct node *node, struct bytes key, enum admission_need need,
-                            struct admission_turn turn) {
+                            enum admission_turn turn) {
     if (need == ADMISSION_WALK) {
         struct lane *own = &admission_lanes(node, keyspace_of(node, key), node->self)[LANE_WALK];
         return is_closed(own, turn) ? own : NULL;
@@ -167,8 +165,7 @@ uint32_t admission_spare(struct node *node, const struct request *request, uint3
         bool is_behind = lane->asked >= most && !lane_is_idle(lane, node->now);
         if (is_behind && lane->asked >= jammed_from(lane))
             jammed |= 1U << i;
-        else if (is_behind || is_wanted(node, lane->member) ||
-                 slow_members_is_backed_up(node, lane->member))
+        else if (is_behind || is_wanted(node, lane->member))
             spared |= 1U << i;
     }
     spared |= jammed;

@@ -2,7 +2,7 @@
 
 #include "engine/base/check.h"
 
-enum { PARTS = 1024, FEW_AHEAD = 7 * LANE_UNIT, MANY_AHEAD = 9 * LANE_UNIT };
+enum { PARTS = 1024, RIVALS_MAX = 8, FEW_AHEAD = 7 * LANE_UNIT, MANY_AHEAD = 9 * LANE_UNIT };
 
 /* A write may wait for one sync and then for its own, so the base counts twice. All lanes with a
  * small base have the same threshold, because the greatest one in a queue would take all of it. A
@@ -13,8 +13,13 @@ static void set_base(struct lane *lane, uint64_t base) {
     target -= lane->is_hurried ? target / 3 : 0;
     uint64_t halfway = (min_u64(base, 7 * eighth) + lane->timeout) / 2;
     uint64_t most = max_u64(4 * eighth, min_u64(2 * base + eighth / 2, halfway));
+    most = lane->is_hurried && !lane->syncs_slowly ? max_u64(target, base + target / 4) : most;
     lane->base = base;
     lane->threshold = min_u64(max_u64(target, 2 * base + target / 2), most);
+}
+
+static void lane_cut(struct lane *lane, uint64_t bytes) {
+    lane->limit = max_u64(lane->limit, LANE_FLOOR + bytes) - bytes;
 }
 
 static bool awaits_slow_syncs(const struct lane *lane) {
@@ -60,24 +65,18 @@ static bool crowds_out_writes(const struct lane *lane, struct instant now) {
     return does;
 }
 
-/* A deep cut leaves the replica idle afterwards, so a late answer counts half while it is far from
- * the timeout. */
-__attribute__((noinline)) static void adapt_limit(const struct credit *credit,
-                                                  const struct ticket *ticket, uint64_t took,
+__attribute__((noinline)) static void adapt_limit(const struct ticket *ticket, uint64_t took,
                                                   struct instant now) {
     struct lane *lane = ticket->lane;
-    lane->is_hurried = instant_before(now, credit->hurried_until[lane->keyspace]);
     set_base(lane, lane->is_hurried ? lane->least : lane->base);
     took = crowds_out_writes(lane, now) ? 4 * took : took;
-    bool is_late = took > lane->threshold;
-    uint64_t cost = is_late && took < lane->timeout / 3 ? ticket->cost / 2 : ticket->cost;
-    lane->limit += min_u64(cost, lane->limit) * LANE_UNIT / lane->limit;
+    lane->limit += min_u64(ticket->cost, lane->limit) * LANE_UNIT / lane->limit / lane->rivals;
     uint64_t needed = took >= lane->timeout ? 2 * took : took; /* it might have taken far longer */
-    if (is_late)
-        lane_cut(lane, cost * (PARTS - lane->threshold * PARTS / needed) / PARTS);
+    if (took > lane->threshold)
+        lane_cut(lane, ticket->cost * (PARTS - lane->threshold * PARTS / needed) / PARTS);
     else
-        grow(lane, cost, took, now);
-    adapt_base(lane, min_u64(ticket->load - ticket->cost, lane->limit), took);
+        grow(lane, ticket->cost, took, now);
+    adapt_base(lane, lane->rivals * min_u64(ticket->load - ticket->cost, lane->limit), took);
 }
 
 /* A queue grows with the load. If the first late answer had little before it, and all take just as
@@ -109,17 +108,21 @@ static inline void learn(const struct credit *credit, const struct ticket *ticke
         lane->busy_until =
             instant_after(now, (struct duration){max_u64(lane->timeout / 2, 2 * lane->threshold)});
     }
-    if (took > lane->threshold && took < lane->timeout / 2 && !awaits_slow_syncs(lane))
+    lane->is_late = took > lane->threshold;
+    lane->is_hurried = instant_before(now, credit->hurried_until[lane->keyspace]);
+    uint32_t thirds = (credit->members[lane->keyspace].count - 1) / 3;
+    lane->rivals = (uint8_t)min_u32(max_u32(thirds, 1), RIVALS_MAX);
+    if (lane->is_late && took < lane->timeout / 2 && !awaits_slow_syncs(lane))
         find_longer_way(lane, ticket, took);
     else
         lane->leap = 0;
     /* A flood has taken far more since that question. But the first of a batch had little ahead,
      * and slow syncs make every answer part of a large batch. */
     uint64_t useful = lane->syncs_slowly ? 2 * load : max_u64(2 * ticket->load, lane->held / 2);
-    if (took > lane->threshold)
-        lane->limit = min_u64(lane->limit, max_u64(useful, LANE_FIRST));
+    if (lane->is_late)
+        lane->limit = min_u64(lane->limit, max_u64(useful, LANE_FIRST / lane->rivals));
     if ((is_starting(lane) ? 4 : 2) * load >= lane->limit) /* else the limit has played no part */
-        adapt_limit(credit, ticket, took, now);
+        adapt_limit(ticket, took, now);
 }
 
 void credit_deinit(struct credit *credit) {
@@ -217,14 +220,11 @@ static inline void settle(struct credit *credit, const struct ticket *ticket, bo
 void credit_take(struct credit *credit, struct credit_tickets *tickets, struct lane *lane,
                  uint64_t bytes, uint64_t number, struct instant now) {
     struct ticket *ticket = credit_find(tickets, lane->member, lane->kind);
-    uint64_t reserved = 0;
     if (ticket == NULL)
         ticket = LIST_ADD(tickets);
-    else if (ticket->number == 0 && ticket->lane == lane)
-        reserved = ticket->cost;
     else
         settle(credit, ticket, false, now);
-    set_held(credit, lane, lane->held - reserved + LANE_UNIT + bytes);
+    set_held(credit, lane, lane->held + LANE_UNIT + bytes);
     *ticket = (struct ticket){lane, number, LANE_UNIT + bytes, lane->held, now};
     if (number == 0)
         return;
@@ -235,8 +235,6 @@ void credit_take(struct credit *credit, struct credit_tickets *tickets, struct l
 
 void credit_return(struct credit *credit, struct credit_tickets *tickets, struct ticket *ticket,
                    bool is_answered, struct instant now) {
-    if (ticket == NULL)
-        return;
     settle(credit, ticket, is_answered, now);
     *ticket = tickets->items[--tickets->count];
 }

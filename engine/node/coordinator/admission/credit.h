@@ -2,7 +2,7 @@
  * included, one keyspace and one kind of question. It comes back with that replica's own answer,
  * however early the client had its. In each round trip:
  *
- *     limit = limit * threshold / time taken + one request
+ *     limit = limit * threshold / time taken + one request / rivals
  *     threshold = request_timeout / 8, or / 4 if the replica asks others; more for a long way
  *
  * The factor bounds the queue, whether it stands before a disk, a processor or a link. The added
@@ -38,7 +38,8 @@ struct lane {
     struct instant doubles_until;          /* the limit is still being found */
     uint32_t member;
     uint8_t keyspace, kind;
-    bool is_full, syncs_slowly, is_hurried;
+    uint8_t rivals; /* a third of the nodes that share the queue; margins are divided by it */
+    bool is_full, is_late, syncs_slowly, is_hurried; /* `is_late`: the last answer */
     /* The line of those who wait for it: admission_queue.c. */
     struct admission_place *first, *last;
     struct instant next_look; /* The first may be able to do without the lane by then. */
@@ -90,7 +91,7 @@ void credit_return(struct credit *credit, struct credit_tickets *tickets, struct
 /* Lowers the limits of the member's lanes that are in use to what they hold. */
 void credit_withdraw_unused(struct credit *credit, uint32_t member);
 
-/* Null if there is none, which credit_return() takes too. */
+/* Null if there is none. */
 static inline struct ticket *credit_find(const struct credit_tickets *tickets, uint32_t member,
                                          enum lane_kind kind) {
     for (uint32_t i = 0; i < tickets->count; i++) {
@@ -98,11 +99,6 @@ static inline struct ticket *credit_find(const struct credit_tickets *tickets, u
             return &tickets->items[i];
     }
     return NULL;
-}
-
-/* Before credit_return(), if the replica has refused the question, or it was late. */
-static inline void lane_cut(struct lane *lane, uint64_t bytes) {
-    lane->limit = max_u64(lane->limit, LANE_FLOOR + bytes) - bytes;
 }
 
 static inline bool lane_is_silent(const struct lane *lane, uint64_t longer, struct instant now) {

@@ -5,6 +5,7 @@
 #include "engine/node/core/narration.h"
 
 enum {
+    DEBT_PATIENCES = 3, /* A patience is suspect_after. No pause adds more than one. */
     FIRST_TERM_PATIENCES = 5,
     LONGEST_TERM_PATIENCES = 32 * FIRST_TERM_PATIENCES,
     RELAPSE_TERMS = 8, /* slowness within so many terms after the last one doubles the term */
@@ -13,10 +14,6 @@ enum {
 
 static struct slowness *slowness_of(const struct node *node, uint32_t member) {
     return &node->coordinator->members[member].slowness;
-}
-
-static struct lateness_rules rules_of(const struct node *node) {
-    return (struct lateness_rules){node->config.request_timeout, node->config.suspect_after_min};
 }
 
 bool slow_members_has(const struct node *node, uint32_t member) {
@@ -39,42 +36,50 @@ static void send_notice(struct node *node, uint32_t member, enum peer_status sta
 
 /* --- the node that complains ------------------------------------------------------------------ */
 
-const struct lateness *slow_members_lateness(const struct node *node, uint32_t member) {
-    return &slowness_of(node, member)->lateness;
-}
-
-void slow_members_ask(struct node *node, uint32_t member, uint64_t request) {
-    lateness_ask(&slowness_of(node, member)->lateness, request, node->now);
-}
-
 static bool most_others_are_timely(const struct node *node, uint32_t late_member) {
-    struct lateness_rules rules = rules_of(node);
-    uint32_t timely = 0, late = 0;
+    uint64_t patience = node->config.suspect_after_min.nanoseconds;
+    int32_t balance = 0;
     for (uint32_t member = 0; members_next(node, &member); member++) {
-        const struct lateness *lateness = &slowness_of(node, member)->lateness;
-        if (member == late_member || !lateness_is_known(lateness, &rules, node->now))
-            continue;
-        if (lateness_is_notable(lateness, &rules))
-            late++;
-        else
-            timely++;
+        const struct slowness *its = slowness_of(node, member);
+        if (member != late_member && its->judged_at.nanoseconds != 0 &&
+            duration_between(its->judged_at, node->now).nanoseconds <= DEBT_PATIENCES * patience)
+            balance += its->debt < patience ? 1 : -1;
     }
-    return timely > late;
+    return balance > 0;
 }
 
 /* It takes less to keep a member passed over than to begin that. */
-static void time_reply(struct node *node, uint32_t member, uint64_t request) {
-    struct slowness *slowness = slowness_of(node, member);
-    struct lateness_rules rules = rules_of(node);
-    if (!lateness_hear(&slowness->lateness, &rules, request, node->now))
+static void take_late(struct node *node, uint32_t member, uint64_t took) {
+    struct slowness *its = slowness_of(node, member);
+    uint64_t patience = node->config.suspect_after_min.nanoseconds;
+    its->debt = min_u64(its->debt + min_u64(took, patience), DEBT_PATIENCES * patience);
+    if (its->debt < (slow_members_has(node, member) ? 1 : DEBT_PATIENCES) * patience ||
+        instant_before(node->now, its->complains_from))
         return;
-    bool lasts = slow_members_has(node, member) ? lateness_is_notable(&slowness->lateness, &rules)
-                                                : lateness_lasts(&slowness->lateness, &rules);
-    if (!lasts || instant_before(node->now, slowness->complains_from))
-        return;
-    slowness->complains_from = instant_after(node->now, node->config.gossip_interval);
+    its->complains_from = instant_after(node->now, node->config.gossip_interval);
     if (most_others_are_timely(node, member))
         send_notice(node, member, PEER_REFUSED, 0);
+}
+
+/* Distance is no lateness, but a member may be slow from its first answer on. A write to another
+ * data centre may be passed on, so its time is not that member's alone. */
+void slow_members_time(struct node *node, const struct ticket *ticket, bool is_answered) {
+    const struct lane *lane = ticket->lane;
+    struct slowness *its = slowness_of(node, lane->member);
+    uint64_t took = duration_between(ticket->asked_at, node->now).nanoseconds + 1;
+    if (instant_before(ticket->asked_at, its->judged_at) || ticket->number == 0 ||
+        is_self(node, lane->member) || (!is_answered && took <= lane->timeout / 2) ||
+        lane->kind > (member_is_near(node, lane->member) ? LANE_WRITE : LANE_READ))
+        return;
+    uint64_t least = its->least == 0 ? lane->timeout / 4 : its->least;
+    if (took > least + lane->timeout / 16) {
+        take_late(node, lane->member, took);
+    } else {
+        its->least = min_u64(least, took);
+        its->usual = max_u64(took, its->usual - its->usual / 16);
+        its->debt -= min_u64(its->debt, duration_between(its->judged_at, node->now).nanoseconds);
+    }
+    its->judged_at = node->now;
 }
 
 /* --- the slow node, and those that it tells --------------------------------------------------- */
@@ -140,24 +145,17 @@ void slow_members_note_ailment(struct node *node, enum health ailment) {
         member_health_hear(node, node->self, HEALTH_NONE);
 }
 
-static void take_notice(struct node *node, uint32_t member, const struct peer_message *notice) {
+void slow_members_hear(struct node *node, uint32_t member, const struct peer_message *notice) {
+    if (notice->status == PEER_REFUSED)
+        take_complaint(node);
+    if (notice->status != PEER_BUSY || notice->digest > TOLD_MILLISECONDS_MAX)
+        return;
     pass_over_for(node, member, duration_of_milliseconds(notice->digest));
     note_ailment(node, member, notice->readiness);
 }
 
-void slow_members_hear(struct node *node, uint32_t member, const struct peer_message *reply) {
-    if (reply->kind != PEER_UPDATE_REPLY || reply->request != 0)
-        time_reply(node, member, reply->request);
-    else if (reply->status == PEER_REFUSED)
-        take_complaint(node);
-    else if (reply->status == PEER_BUSY && reply->digest <= TOLD_MILLISECONDS_MAX)
-        take_notice(node, member, reply);
-}
-
 void slow_members_lost(struct node *node, uint32_t member) {
-    struct slowness *slowness = slowness_of(node, member);
-    lateness_forget_question(&slowness->lateness);
-    slowness->is_slow = false;
+    slowness_of(node, member)->is_slow = false;
     member_health_hear(node, member, HEALTH_NONE);
 }
 
@@ -166,11 +164,9 @@ void slow_members_beat(struct node *node) {
     if (slow_members_has(node, node->self))
         tell_all(node);
     for (uint32_t member = 0; members_next(node, &member); member++) {
-        struct slowness *slowness = slowness_of(node, member);
-        if (!slowness->is_slow || slow_members_has(node, member))
+        if (!slowness_of(node, member)->is_slow || slow_members_has(node, member))
             continue;
-        slowness->is_slow = false;
-        member_health_hear(node, member, HEALTH_NONE);
+        slow_members_lost(node, member);
         MARK_IF(node, is_self(node, member), SLOW_NODE_RETURNS);
         narrate_member(node, NOTE_INFO, member, "is no longer slow");
     }
@@ -178,20 +174,14 @@ void slow_members_beat(struct node *node) {
 
 /* --- routing ---------------------------------------------------------------------------------- */
 
-bool slow_members_is_backed_up(const struct node *node, uint32_t member) {
-    struct lateness_rules rules = rules_of(node);
-    return slow_members_has(node, member) &&
-           lateness_is_overdue(&slowness_of(node, member)->lateness, &rules, node->now);
-}
-
 /* An old answer may have stood in a queue that has gone. The greeting shows the distance. */
-static uint64_t round_trip_to(const struct node *node, uint32_t member) {
-    const struct lateness *lateness = &slowness_of(node, member)->lateness;
+uint64_t slow_members_round_trip(const struct node *node, uint32_t member) {
+    const struct slowness *its = slowness_of(node, member);
     uint64_t timeout = node->config.request_timeout.nanoseconds;
-    if (duration_between(lateness->judged_at, node->now).nanoseconds <= timeout)
-        return lateness->usual.nanoseconds;
+    if (duration_between(its->judged_at, node->now).nanoseconds <= timeout)
+        return its->usual;
     uint64_t greeting = node->peers->members[member]->greeting_took.nanoseconds;
-    return min_u64(lateness->usual.nanoseconds, max_u64(timeout / 16, greeting));
+    return min_u64(its->usual, max_u64(timeout / 16, greeting));
 }
 
 /* The notice travels, and then an update reaches its owner, reads and is replicated: less than
@@ -199,7 +189,7 @@ static uint64_t round_trip_to(const struct node *node, uint32_t member) {
 static struct duration pause_between_owners(const struct node *node) {
     uint64_t timeout = node->config.request_timeout.nanoseconds, longest = 0;
     for (uint32_t member = 0; members_next(node, &member); member++)
-        longest = max_u64(longest, round_trip_to(node, member));
+        longest = max_u64(longest, slow_members_round_trip(node, member));
     uint64_t pause = longest == 0 ? timeout / 4 : timeout / 16 + 3 * longest;
     return (struct duration){pause < timeout / 2 ? pause : timeout / 2};
 }

@@ -1,7 +1,7 @@
 /* slow_members: which members are passed over as first owners of updates, because they stay slow.
  *
  * Updates of a key are serial only while all nodes choose the same owner. So no node goes by what
- * it measures (lateness.h). It complains to the slow member, which alone decides, and tells all:
+ * it measures. It complains to the slow member, which alone decides, and tells all:
  *
  *     n1 --"you are late"--> n3 --"pass me over for 10 s more"--> n1, n2, and n3 itself
  *
@@ -21,14 +21,16 @@
 #define DUNLIN_NODE_SLOW_MEMBERS_H
 
 #include "engine/cluster/peer_message.h"
-#include "engine/node/coordinator/admission/lateness.h"
+#include "engine/node/coordinator/admission/credit.h"
 #include "engine/node/core/health.h"
 
 struct node;
 
 /* What this node knows about the speed of one member, which may be this node. */
 struct slowness {
-    struct lateness lateness;
+    struct instant judged_at;      /* the last answer that was timed */
+    uint64_t least, usual;         /* nanoseconds of timely answers: `usual` is a falling maximum */
+    uint64_t debt;                 /* nanoseconds of late answers, which timely ones pay off */
     struct instant complains_from; /* no complaint goes to it before */
     bool is_slow;                  /* until the first heartbeat after `until` */
     struct instant since, until;
@@ -38,12 +40,12 @@ struct slowness {
 
 enum standing { STANDING_USUAL, STANDING_CHANGES, STANDING_SLOW };
 
-/* The member is sent a question that it answers by itself. */
-void slow_members_ask(struct node *node, uint32_t member, uint64_t request);
-/* How long the member has taken for such questions. */
-const struct lateness *slow_members_lateness(const struct node *node, uint32_t member);
-/* Any reply of the member to the coordinator. */
-void slow_members_hear(struct node *node, uint32_t member, const struct peer_message *reply);
+/* Before the ticket is returned. Times one answer of each member in each round trip. */
+void slow_members_time(struct node *node, const struct ticket *ticket, bool is_answered);
+/* How many nanoseconds its timely answers take. */
+uint64_t slow_members_round_trip(const struct node *node, uint32_t member);
+/* A complaint of the member, or its notice. */
+void slow_members_hear(struct node *node, uint32_t member, const struct peer_message *notice);
 /* The member's link has closed. If the member is still slow, it says so on the next link. */
 void slow_members_lost(struct node *node, uint32_t member);
 /* If this node is slow, tells the member. For a member that has just dialled. */
@@ -55,9 +57,6 @@ void slow_members_note_ailment(struct node *node, enum health ailment);
 void slow_members_beat(struct node *node);
 
 bool slow_members_has(const struct node *node, uint32_t member);
-/* Whether the member is slow, and has a queue. Its credit alone would let that queue grow without
- * bound, because a request that times out returns its credit. */
-bool slow_members_is_backed_up(const struct node *node, uint32_t member);
 enum standing slow_members_standing(const struct node *node, uint32_t member);
 
 #endif

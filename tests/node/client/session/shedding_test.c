@@ -15,7 +15,12 @@ static struct instant at(uint64_t milliseconds) {
 }
 
 static uint64_t patience(const struct shedding *shedding, uint64_t milliseconds) {
-    return shedding_patience(shedding, TIMEOUT, at(milliseconds)).nanoseconds / 1000000;
+    return shedding_patience(shedding, TIMEOUT, false, at(milliseconds)).nanoseconds / 1000000;
+}
+
+/* A client has given up. */
+static uint64_t hurried(const struct shedding *shedding, uint64_t milliseconds) {
+    return shedding_patience(shedding, TIMEOUT, true, at(milliseconds)).nanoseconds / 1000000;
 }
 
 /* A hundred are served in each second, while so many wait. */
@@ -96,11 +101,11 @@ static void a_line_that_overflows_again_stays_short_until_most_are_served(void *
 static void a_client_that_leaves_shortens_the_line_while_refusals_go_on(void **state) {
     (void)state;
     struct shedding shedding = {0};
-    (void)shedding_note_gone(&shedding, TIMEOUT, at(1000));
-    assert_int_equal(patience(&shedding, 1000), SHORT);
+    shedding_note_refusal(&shedding, TIMEOUT, at(1000));
+    assert_int_equal(hurried(&shedding, 1000), SHORT);
     serve(&shedding, 50, 1000, 20000, true);
-    assert_int_equal(patience(&shedding, 20000), SHORT);
-    assert_int_equal(patience(&shedding, 22000), LONG);
+    assert_int_equal(hurried(&shedding, 20000), SHORT);
+    assert_int_equal(hurried(&shedding, 22000), LONG);
     shedding_note_refusal(&shedding, TIMEOUT, at(23000));
     assert_int_equal(patience(&shedding, 23000), LONG);
 }
@@ -108,22 +113,22 @@ static void a_client_that_leaves_shortens_the_line_while_refusals_go_on(void **s
 static void a_pause_soon_after_a_flood_has_the_long_line(void **state) {
     (void)state;
     struct shedding shedding = {0};
-    (void)shedding_note_gone(&shedding, TIMEOUT, at(1000));
+    shedding_note_refusal(&shedding, TIMEOUT, at(1000));
     serve(&shedding, 50, 1000, 5000, true);
-    assert_int_equal(patience(&shedding, 5900), SHORT);
-    assert_int_equal(patience(&shedding, 6100), LONG);
+    assert_int_equal(hurried(&shedding, 5900), SHORT);
+    assert_int_equal(hurried(&shedding, 6100), LONG);
 }
 
 static void a_flood_of_clients_that_leave_has_the_shortest_line(void **state) {
     (void)state;
     struct shedding shedding = {0};
-    (void)shedding_note_gone(&shedding, TIMEOUT, at(1000));
+    shedding_note_refusal(&shedding, TIMEOUT, at(1000));
     for (uint32_t i = 0; i < 200; i++)
         shedding_note_refusal(&shedding, TIMEOUT, at(1000));
     serve(&shedding, 50, 1000, 2100, true);
-    assert_int_equal(patience(&shedding, 2100), SHORT / 4);
+    assert_int_equal(hurried(&shedding, 2100), SHORT / 4);
     serve(&shedding, 50, 2100, 3100, true);
-    assert_int_equal(patience(&shedding, 3100), SHORT);
+    assert_int_equal(hurried(&shedding, 3100), SHORT);
 }
 
 int main(void) {

@@ -100,6 +100,18 @@ static void a_node_to_which_all_are_late_accuses_nobody(void **state) {
     small_cluster_destroy(owners.cluster);
 }
 
+static void late_answers_between_timely_ones_pass_nobody_over(void **state) {
+    (void)state;
+    struct owners owners = start();
+    for (uint32_t i = 0; i < ROUNDS_MAX; i++) {
+        write_late(owners.cluster, owners.third, 1U << owners.first);
+        write_late(owners.cluster, owners.third, 0);
+        write_late(owners.cluster, owners.third, 0);
+        assert_int_equal(passing_over(owners.cluster, owners.first), 0);
+    }
+    small_cluster_destroy(owners.cluster);
+}
+
 static void a_member_that_is_soon_slow_again_stays_away_for_longer(void **state) {
     (void)state;
     struct owners owners = start();
@@ -153,6 +165,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(one_complaint_moves_the_updates_of_all_nodes_until_the_member_is_quick),
         cmocka_unit_test(a_node_to_which_all_are_late_accuses_nobody),
+        cmocka_unit_test(late_answers_between_timely_ones_pass_nobody_over),
         cmocka_unit_test(a_member_that_is_soon_slow_again_stays_away_for_longer),
         cmocka_unit_test(a_slow_member_applies_what_no_other_can),
         cmocka_unit_test(nodes_agree_after_a_restart_of_either_side),

@@ -1,8 +1,9 @@
-# The search has found this, and its cause is not known: a write of do:0 through n4, begun at
-# 0.802000 s, failed although a quorum had been within its reach: -INDOUBT the write may or may
-# not have happened: the replicas of the key are overloaded
-# fails by: availability
-name: write_in_doubt_with_a_quorum_in_reach
+# Five updates of one key waited for each other across regions. Their owner took that for overload,
+# and refused one that had used half of its time.
+# proof: engine/node/coordinator/admission/admission.c
+# - held >= LANE_FIRST / 2
+# + held > LANE_FIRST / 4
+name: few_updates_of_one_key_are_no_overload
 duration: 850300us
 converge_within: 456s
 seed_offset: 595495

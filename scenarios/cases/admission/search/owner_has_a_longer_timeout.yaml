@@ -1,8 +1,9 @@
-# The search has found this, and its cause is not known: a write of gg:0 through n1, begun at
-# 1.371400 s, failed although a quorum had been within its reach: -BUSY nothing was written, ask
-# again later: the replicas of the key are overloaded
-# fails by: availability
-name: write_refused_with_a_quorum_in_reach
+# A busy owner measured the time that an update had left against its own request_timeout. That was
+# longer than the sender's, so it refused updates that had just begun.
+# proof: engine/node/coordinator/admission/admission.c
+# - request_halfway(request)) && own[LANE_UPDATE].held >= LANE_FIRST / 2
+# + request->began) && own[LANE_UPDATE].held > LANE_FIRST / 4
+name: owner_has_a_longer_timeout
 duration: 1337ms
 converge_within: 228s
 seed_offset: 499780
