@@ -29,6 +29,7 @@ void node_fail(struct node *node, struct bytes why) {
     /* Sessions may answer with new operations: these are refused from now on. */
     node->phase = NODE_STOPPING;
     node->close_began = true;
+    node->has_failed = true;
     dispatch_fail_all(node);
     halt(node, kept);
 }
