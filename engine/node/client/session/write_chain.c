@@ -16,6 +16,7 @@ struct held_write {
     uint64_t first_deadline; /* of its steps; UINT64_MAX: they have none */
     bool has_calls;
     bool takes_ballot;
+    bool is_linearizable;
     bool goes_alone;
 };
 
@@ -83,6 +84,7 @@ void write_chain_hold(struct session *session, uint64_t sequence,
     CHECK(link->held == NULL && before->next == 0 && operation->context == NULL);
     struct held_write *held = link->held = memory_allocate_zeroed(1, sizeof *held);
     bool is_linearizable = node_weaker_keyspace_of(session->node, operation->key)->linearizable;
+    held->is_linearizable = is_linearizable;
     before->next = sequence;
     keep_operation(session, held, operation, is_linearizable);
     examine_steps(held);
@@ -242,11 +244,20 @@ static uint32_t release_reads(struct session *session, uint64_t first, uint32_t 
 struct division {
     const struct operation_result *whole;
     bool only_reads;
+    struct wall_time now;
     struct reader answers; /* that are left, if the update has calls */
     struct update_run run; /* if it has none: up to the next write */
     struct key_state before;
     struct buffer own_answers;
 };
+
+/* The key's owner has gone by its own clock. A read of an ordinary key must not show a value that
+ * has expired by this node's, because it would not if it went alone. */
+static bool is_expired_for(const struct held_write *held, const struct key_state *state,
+                           struct wall_time now) {
+    return held->kind == HELD_READ && !held->is_linearizable && state->deadline != 0 &&
+           now.milliseconds > state->deadline;
+}
 
 static struct operation_result next_share(struct division *division,
                                           const struct held_write *held) {
@@ -264,6 +275,8 @@ static struct operation_result next_share(struct division *division,
         return (struct operation_result){.status = OPERATION_IN_DOUBT,
                                          .reason = "the replica's answer cannot be read"};
     }
+    if (is_expired_for(held, &division->before, division->now))
+        division->before = (struct key_state){0};
     return (struct operation_result){.before = &division->before,
                                      .answers = buffer_bytes(&division->own_answers),
                                      .existed = division->before.exists};
@@ -280,6 +293,7 @@ void write_chain_complete(struct session *session, uint64_t sequence,
     }
     struct division division = {.whole = result,
                                 .only_reads = link_of(session, sequence)->held->kind == HELD_READ,
+                                .now = node_wall(session->node),
                                 .answers = key_runner_answers(result->answers)};
     if (result->status == OPERATION_OK)
         division.run.state = result->before != NULL ? *result->before
