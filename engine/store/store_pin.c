@@ -31,7 +31,9 @@ struct store_pin {
 
     struct disk_wait wait;
     enum disk_status status;
-    uint64_t expected; /* bytes of the read */
+    struct file_id file;
+    uint64_t offset, left; /* of what follows the last read in that file */
+    uint64_t expected;     /* bytes of the read */
     struct buffer bytes;
     struct scrub scrub;
 };
@@ -175,6 +177,7 @@ bool store_pin_scrub(struct store_pin *pin, struct file_id file, struct effects 
     if (table == NULL || !file_equal(table_file_id(table), file))
         return false;
     pin->scrub = (struct scrub){.file = table, .index = pin->scrub.index, .span = pin->scrub.span};
+    pin->left = 0;
     pin->status = DISK_OK;
     buffer_clear(&pin->bytes);
     scrub_next(pin, effects);
@@ -284,6 +287,22 @@ struct file_entry store_pin_file(const struct store_pin *pin, uint32_t index) {
     return pin->files.items[index];
 }
 
+void store_pin_read_more(struct store_pin *pin, uint64_t size, struct effects *effects) {
+    CHECK(!pin->wait.pending && pin->status == DISK_OK && pin->left > 0);
+    pin->expected = min_u64(size, pin->left);
+    if (pin->file.kind == FILE_MANIFEST)
+        buffer_append(&pin->bytes, bytes_slice(pin->manifest, pin->offset, pin->expected));
+    else
+        effects_read(effects, tickets_draw(&pin->store->tickets, &pin->wait), pin->file,
+                     pin->offset, pin->expected);
+    pin->offset += pin->expected;
+    pin->left -= pin->expected;
+}
+
+uint64_t store_pin_bytes_left(const struct store_pin *pin) {
+    return pin->left;
+}
+
 bool store_pin_read(struct store_pin *pin, struct file_id file, uint64_t offset, uint64_t size,
                     struct effects *effects) {
     CHECK(!pin->wait.pending);
@@ -292,15 +311,12 @@ bool store_pin_read(struct store_pin *pin, struct file_id file, uint64_t offset,
         index++;
     if (index == pin->files.count || offset >= pin->files.items[index].size)
         return false;
-    uint64_t left = pin->files.items[index].size - offset;
-    pin->expected = size < left ? size : left;
+    pin->file = file;
+    pin->offset = offset;
+    pin->left = pin->files.items[index].size - offset;
     pin->status = DISK_OK;
     buffer_clear(&pin->bytes);
-    if (file.kind == FILE_MANIFEST)
-        buffer_append(&pin->bytes, bytes_slice(pin->manifest, offset, pin->expected));
-    else
-        effects_read(effects, tickets_draw(&pin->store->tickets, &pin->wait), file, offset,
-                     pin->expected);
+    store_pin_read_more(pin, size, effects);
     return true;
 }
 

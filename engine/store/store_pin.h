@@ -36,6 +36,10 @@ struct file_entry store_pin_file(const struct store_pin *pin, uint32_t index);
  * the offset is past its end. */
 MUST_USE bool store_pin_read(struct store_pin *pin, struct file_id file, uint64_t offset,
                              uint64_t size, struct effects *effects);
+/* How much of the file follows the last read. 0 after a scrub. */
+uint64_t store_pin_bytes_left(const struct store_pin *pin);
+/* After a read that has succeeded and left some bytes: adds up to `size` of them to its outcome. */
+void store_pin_read_more(struct store_pin *pin, uint64_t size, struct effects *effects);
 /* In place of a read: reads the table's index and data blocks from the disk, whatever is cached,
  * and quarantines those that fail twice. Its outcome has no bytes. False when the pin has no such
  * table. */

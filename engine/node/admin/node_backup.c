@@ -1,5 +1,6 @@
 #include "engine/node/admin/node_backup.h"
 
+#include "engine/base/min_max.h"
 #include "engine/base/text.h"
 #include "engine/data/backup_merge.h"
 #include "engine/data/backup_protocol.h"
@@ -194,7 +195,7 @@ static void settle_flush(struct node *node, struct node_backup *backup) {
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
-/* The client's next read waits for this answer, so holding it back paces the backup. */
+/* Holding back the next piece, or the answer that the client awaits, paces the backup. */
 static bool awaits_turn(struct node *node) {
     struct task *task = &node->admin->backups.task;
     struct instant turn = scheduler_bulk_due(&node->scheduler, BULK_BACKUP);
@@ -205,12 +206,32 @@ static bool awaits_turn(struct node *node) {
     return true;
 }
 
+/* False when the chunk is whole. */
+static bool read_piece(struct node *node, struct node_backup *backup) {
+    uint64_t size = backup_piece_bytes(&backup->piece);
+    uint64_t left =
+        min_u64(store_pin_bytes_left(backup->pin), BACKUP_CHUNK_BYTES - backup->paced_bytes);
+    if (left == 0)
+        return false;
+    store_pin_read_more(backup->pin, min_u64(size, left), node->effects);
+    if (size <= left)
+        backup_piece_begin(&backup->piece, node->now);
+    return true;
+}
+
 static void settle_read(struct node *node, struct node_backup *backup) {
     enum disk_status status;
     struct bytes bytes;
-    if (!store_pin_outcome(backup->pin, &status, &bytes) || awaits_turn(node))
-        return;
-    scheduler_note_bulk(&node->scheduler, BULK_BACKUP, bytes.size);
+    /* The pieces of the manifest are in memory, so no disk event follows them. */
+    do {
+        if (!store_pin_outcome(backup->pin, &status, &bytes))
+            return;
+        backup_piece_end(&backup->piece, node->config.request_timeout, node->now);
+        if (awaits_turn(node))
+            return;
+        scheduler_note_bulk(&node->scheduler, BULK_BACKUP, bytes.size - backup->paced_bytes);
+        backup->paced_bytes = bytes.size;
+    } while (status == DISK_OK && read_piece(node, backup));
     if (status == DISK_OK)
         answer(node, backup, &(struct operation_result){.keys = &bytes, .key_count = 1});
     else
@@ -223,16 +244,19 @@ static void begin_read(struct node *node, struct node_backup *backup,
     struct file_id file;
     if (operation->key.size > 0 && operation->key.size < sizeof name)
         memcpy(name, operation->key.data, operation->key.size);
-    bool has_begun =
-        file_parse(name, &file) && (operation->kind == OPERATION_BACKUP_SCRUB
-                                        ? store_pin_scrub(backup->pin, file, node->effects)
-                                        : store_pin_read(backup->pin, file, operation->cursor,
-                                                         BACKUP_CHUNK_BYTES, node->effects));
+    bool has_begun = file_parse(name, &file) &&
+                     (operation->kind == OPERATION_BACKUP_SCRUB
+                          ? store_pin_scrub(backup->pin, file, node->effects)
+                          : store_pin_read(backup->pin, file, operation->cursor,
+                                           backup_piece_bytes(&backup->piece), node->effects));
     if (!has_begun) {
         operation_fail(node, operation, OPERATION_REFUSED,
                        "the backup has no such file, or the offset is past its end");
         return;
     }
+    if (store_pin_bytes_left(backup->pin) > 0)
+        backup_piece_begin(&backup->piece, node->now);
+    backup->paced_bytes = 0;
     backup->phase = BACKUP_READING;
     settle_read(node, backup);
 }

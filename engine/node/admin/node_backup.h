@@ -4,7 +4,7 @@
  *              (backup_merge.h) and a line "NAME SIZE" for each file. For a backup that lacks
  *              members it adds a statement (backup_statement.h), and does not wait for moves to
  *              end, which may need those members
- *     read     one chunk of a file
+ *     read     one chunk of a file, which a slow disk reads in pieces (backup_piece.h)
  *     scrub    verifies a table that the client found damaged, so that healing begins
  *     renew    does nothing but keep the lease
  *
@@ -17,6 +17,7 @@
 #ifndef DUNLIN_NODE_NODE_BACKUP_H
 #define DUNLIN_NODE_NODE_BACKUP_H
 
+#include "engine/node/admin/backup_piece.h"
 #include "engine/node/coordinator/operation.h"
 #include "engine/node/core/scheduler.h"
 
@@ -34,6 +35,8 @@ struct node_backup {
     struct buffer knowledge; /* What the node knew when the pin was opened. */
     bool vouches;
     struct buffer statement; /* The node's statement at that time, if `vouches` is set. */
+    struct backup_piece piece;
+    uint64_t paced_bytes; /* of the present chunk, which the bulk rate has counted */
 };
 
 struct node_backups {
