@@ -120,7 +120,7 @@ void scheduler_note_removed(struct scheduler *scheduler, enum task_group group) 
 
 /* --- slices ----------------------------------------------------------------------------------- */
 
-static uint64_t slice_of(const struct scheduler *scheduler, enum task_group group) {
+static uint64_t full_slice_of(const struct scheduler *scheduler, enum task_group group) {
     if (scheduler_is_paced(scheduler, group))
         return SCHEDULER_SLICE_MIN;
     uint64_t backlog = scheduler_is_idle(scheduler)
@@ -130,14 +130,47 @@ static uint64_t slice_of(const struct scheduler *scheduler, enum task_group grou
            (SCHEDULER_SLICE_MAX - SCHEDULER_SLICE_MIN) * backlog / BACKLOG_FULL;
 }
 
+/* Removals go on from a cursor, so smaller slices cost no more in all. Flush and compaction must
+ * keep up with the writes, and a slice of hints may have to find its place again. */
+static bool may_shrink(enum task_group group) {
+    return group == GROUP_TOMBSTONES || group == GROUP_EXPIRY;
+}
+
+/* The lower cost counts, because a single slice may be late for another reason. */
+static uint64_t slice_of(const struct scheduler *scheduler, enum task_group group) {
+    const uint64_t *costs = scheduler->groups[group].costs;
+    uint64_t allowed = duration_of_microseconds(SCHEDULER_SLICE_MICROSECONDS).nanoseconds /
+                       (SCHEDULER_SLICE_MIN >> 10);
+    uint64_t cost = min_u64(min_u64(costs[0], costs[1]), allowed * SCHEDULER_SHRINKING_MAX);
+    return full_slice_of(scheduler, group) * allowed / max_u64(cost, allowed);
+}
+
 static struct instant ready_at(const struct group_state *group) {
     return later(deadlines_next(&group->tasks), group->pause_ends);
+}
+
+/* A group with more to do asks for a step at the end of its pause. If none has come by then, the
+ * last step was still at work. */
+static void time_slices(struct scheduler *scheduler, struct instant now) {
+    uint64_t work = scheduler->work - scheduler->step_began;
+    struct duration error = duration_of_microseconds(BULK_LATE_MICROSECONDS);
+    for (uint32_t i = 0; i < GROUP_COUNT; i++) {
+        struct group_state *group = &scheduler->groups[i];
+        if (!group->is_timed)
+            continue;
+        struct instant expected = instant_earlier(instant_after(group->pause_ends, error), now);
+        group->costs[1] = group->costs[0];
+        group->costs[0] = duration_between(expected, now).nanoseconds / max_u64(work >> 10, 1);
+        group->is_timed = false;
+    }
 }
 
 void scheduler_begin_step(struct scheduler *scheduler, struct instant now, struct instant asked_at,
                           bool is_timeout) {
     CHECK(scheduler->running == GROUP_COUNT);
     struct duration quiet = duration_of_milliseconds(SCHEDULER_IDLE_MILLISECONDS);
+    if (scheduler->step_background > 0)
+        time_slices(scheduler, now);
     scheduler->now = now;
     scheduler->idle_from = asked_at.nanoseconds == 0 ? asked_at : instant_after(asked_at, quiet);
     scheduler->step_began = scheduler->work;
@@ -193,6 +226,9 @@ void scheduler_leave(struct scheduler *scheduler) {
         scheduler_is_idle(scheduler) || scheduler_is_paced(scheduler, scheduler->running)
             ? IDLE_PAUSE_NANOSECONDS
             : whole * work / slice_of(scheduler, scheduler->running);
+    group->is_timed |= scheduler->slice_ends != 0 && !scheduler_goes_on(scheduler) &&
+                       may_shrink(scheduler->running) &&
+                       instant_reached(scheduler->now, deadlines_next(&group->tasks));
     scheduler->running = GROUP_COUNT;
     scheduler->slice_ends = 0;
     struct duration longest = duration_of_milliseconds(SCHEDULER_PAUSE_MILLISECONDS_MAX);

@@ -9,6 +9,9 @@
  * Work is counted, because the engine has no clock: the bytes that are read and written, and a
  * fixed number for each entry and each block. A slice that does less has a shorter pause.
  *
+ * On a slow processor such slices would hold requests up. The next step shows how long a slice has
+ * taken, so after two slow ones those of expiry and tombstone GC shrink to take 2 to 16 ms.
+ *
  * The store states the backlogs of flush and compaction. Any other backlog grows while its group is
  * busy and shrinks while it is not, so the share settles where the group is busy half of the time.
  *
@@ -49,6 +52,8 @@ enum {
     SCHEDULER_BLOCK_WORK = 4 << 10, /* to have a block read */
     SCHEDULER_SLICE_MIN = 64 << 10,
     SCHEDULER_SLICE_MAX = 512 << 10,
+    SCHEDULER_SLICE_MICROSECONDS = 2000,    /* that the smallest slice may take */
+    SCHEDULER_SHRINKING_MAX = 32,           /* Slices keep one in so many of their work. */
     SCHEDULER_PAUSE_MICROSECONDS = 1000,    /* after a whole slice */
     SCHEDULER_PAUSE_MILLISECONDS_MAX = 100, /* After a slice that a huge entry has made longer. */
     SCHEDULER_FOREGROUND_MAX = 256 << 10,   /* of requests' work without a chance for a slice */
@@ -77,6 +82,9 @@ struct group_state {
     struct duration behind;
     uint64_t debt; /* of writers, in thousandths of a removal */
     uint64_t work; /* in all */
+    /* Nanoseconds for each KiB of work, of the last two slices that were timed. */
+    uint64_t costs[2];
+    bool is_timed; /* In this step it has used up a slice, and has more to do. */
 };
 
 struct scheduler_config {

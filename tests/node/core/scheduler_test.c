@@ -131,6 +131,24 @@ static void steps_of_requests_run_slices_only_when_no_timeout_comes(void **state
     assert_about(bench->scheduler.groups[GROUP_HINTS].work, 55ull * SCHEDULER_SLICE_MIN);
 }
 
+/* Returns the work of a step that takes so long for each KiB, and at least 1 ms. */
+static uint64_t slow_step(struct bench *bench, uint64_t microseconds) {
+    step(bench, true, 0);
+    uint64_t work = bench->scheduler.step_background, took = (work >> 10) * microseconds;
+    bench->now = instant_after(bench->now, duration_of_microseconds(took < 1000 ? 1000 : took));
+    return work;
+}
+
+static void slices_shrink_after_two_slow_ones_and_recover_after_a_quick_one(void **state) {
+    struct bench *bench = *state;
+    bench->is_idle = true;
+    give_work(bench, GROUP_TOMBSTONES, ENDLESS);
+    assert_about(slow_step(bench, 250), SCHEDULER_SLICE_MAX);
+    assert_about(slow_step(bench, 250), SCHEDULER_SLICE_MAX);
+    assert_about(slow_step(bench, 1), SCHEDULER_SLICE_MAX / 8);
+    assert_about(slow_step(bench, 1), SCHEDULER_SLICE_MAX);
+}
+
 static void work_outside_a_slice_lengthens_the_pause(void **state) {
     struct bench *bench = *state;
     struct scheduler *scheduler = &bench->scheduler;
@@ -209,6 +227,7 @@ int main(void) {
         TEST(a_share_grows_while_its_group_is_busy_and_shrinks_afterwards),
         TEST(an_idle_node_does_not_pause_and_no_group_starves),
         TEST(steps_of_requests_run_slices_only_when_no_timeout_comes),
+        TEST(slices_shrink_after_two_slow_ones_and_recover_after_a_quick_one),
         TEST(work_outside_a_slice_lengthens_the_pause),
         TEST(of_two_wakes_the_earlier_counts),
         TEST(writers_slow_down_smoothly_until_removal_keeps_up),
