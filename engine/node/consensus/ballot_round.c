@@ -11,11 +11,17 @@ bool ballot_round_take(struct ballot_round *round, uint32_t places, enum vote vo
     return true;
 }
 
+/* A vote is a synced copy on an owner. A keyspace may ask for more of those than `w`. */
+static bool may_acknowledge(const struct quorum *quorum, uint32_t voters) {
+    return quorum_can_reach_dw(quorum, voters) && quorum_meets_pw(quorum, voters);
+}
+
 static bool are_enough(const struct ballot_round *round, const struct quorum *quorum,
                        uint32_t given, uint32_t with_object) {
-    return quorum_can_reach_w(quorum, given & ~quorum->left_out, NULL) &&
-           (!round->prepares ||
-            quorum_can_read(quorum, with_object & quorum_heard(quorum), 0, NULL));
+    uint32_t voters = given & ~quorum->left_out;
+    return quorum_can_reach_w(quorum, voters, NULL) &&
+           (round->prepares ? quorum_can_read(quorum, with_object & quorum_heard(quorum), 0, NULL)
+                            : may_acknowledge(quorum, voters));
 }
 
 /* Whether it would be met if these gave their votes too. */

@@ -4,7 +4,8 @@
  *                PROMISED   DEFERRED   awaited   waits, and tries again if n2 takes long
  *
  * Both need a majority of the key's replicas; while it moves, of those before and of the next ones.
- * A prepare also needs the objects of a majority of those that answer reads.
+ * A prepare also needs the objects of a majority of those that answer reads. An accept also needs
+ * as many votes as `dw` and `pw` ask for.
  *
  * This module knows no node, message or clock. Sets have a bit for each place in the quorum's list.
  *

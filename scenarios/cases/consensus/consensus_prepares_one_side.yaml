@@ -1,7 +1,7 @@
 # While a key moves, a prepare needs only the replicas that answer reads.
 # proof: engine/node/consensus/ballot_round.c
-# - return quorum_can_reach_w(quorum, given & ~quorum->left_out, NULL) &&
-# + return (round->prepares || quorum_can_reach_w(quorum, given & ~quorum->left_out, NULL)) &&
+# - return quorum_can_reach_w(quorum, voters, NULL) &&
+# + return (round->prepares || quorum_can_reach_w(quorum, voters, NULL)) &&
 # scenario: drawn/drawn_consensus by linearizability ballots
 name: consensus_prepares_one_side
 duration: 6961673862ns
