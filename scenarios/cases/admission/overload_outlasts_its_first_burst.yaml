@@ -1,7 +1,7 @@
 # The disks take about 135 writes a second, and six times as many are asked for. If the first credit
 # were not cut, all writes would end in doubt.
 # proof: engine/node/coordinator/admission/credit.c
-# - lane_cut(lane, ticket->cost * (PARTS
+# - lane_cut(lane, cost * (PARTS
 # + lane_cut(lane, 0 * (PARTS
 name: overload_outlasts_its_first_burst
 duration: 8s

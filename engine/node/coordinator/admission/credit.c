@@ -65,17 +65,19 @@ static bool crowds_out_writes(const struct lane *lane, struct instant now) {
     return does;
 }
 
+/* A deep cut leaves the replica idle, so a late answer far from the timeout counts half. */
 __attribute__((noinline)) static void adapt_limit(const struct ticket *ticket, uint64_t took,
                                                   struct instant now) {
     struct lane *lane = ticket->lane;
     set_base(lane, lane->is_hurried ? lane->least : lane->base);
     took = crowds_out_writes(lane, now) ? 4 * took : took;
-    lane->limit += min_u64(ticket->cost, lane->limit) * LANE_UNIT / lane->limit / lane->rivals;
+    uint64_t cost = ticket->cost / (took > lane->threshold && took < lane->timeout / 3 ? 2 : 1);
+    lane->limit += min_u64(cost, lane->limit) * LANE_UNIT / lane->limit / lane->rivals;
     uint64_t needed = took >= lane->timeout ? 2 * took : took; /* it might have taken far longer */
     if (took > lane->threshold)
-        lane_cut(lane, ticket->cost * (PARTS - lane->threshold * PARTS / needed) / PARTS);
+        lane_cut(lane, cost * (PARTS - lane->threshold * PARTS / needed) / PARTS);
     else
-        grow(lane, ticket->cost, took, now);
+        grow(lane, cost, took, now);
     adapt_base(lane, lane->rivals * min_u64(ticket->load - ticket->cost, lane->limit), took);
 }
 

@@ -161,8 +161,7 @@ void slow_members_lost(struct node *node, uint32_t member) {
 
 /* A notice that a slow link has delayed ends too late, so each one is replaced by the next. */
 void slow_members_beat(struct node *node) {
-    if (slow_members_has(node, node->self))
-        tell_all(node);
+    tell_all(node);
     for (uint32_t member = 0; members_next(node, &member); member++) {
         if (!slowness_of(node, member)->is_slow || slow_members_has(node, member))
             continue;
