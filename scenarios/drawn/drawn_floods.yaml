@@ -6,9 +6,23 @@ duration: 14s
 converge_within: 600s
 <<:
   one_of:
-    - {disk: {bandwidth: {between: 100KiB..200KiB}}}
-    - {network: {link: {bandwidth: {between: 64KiB..128KiB}}}}
-    - {disk: {bandwidth: {between: 100KiB..200KiB}, sync_latency: {low: {between: 5ms..50ms}}}}
+    - disk: {bandwidth: {between: 100KiB..200KiB}}
+      faults:
+        - &midst
+          one_of:
+            - ~
+            - at: {between: 2s..6s}
+              for: {between: 200ms..2s}
+              nodes: random
+              <<:
+                one_of:
+                  - {kind: {one_of: [crash, pause, stop]}}
+                  - {kind: disk, disk: {write_latency: 300ms, sync_latency: 300ms}}
+    - faults: # On the clients' own narrow links, the flood would go on long after its end.
+        - {at: 500ms, kind: link, from: all, to: all, link: {bandwidth: {between: 64KiB..128KiB}}}
+        - *midst
+    - disk: {bandwidth: {between: 100KiB..200KiB}, sync_latency: {low: {between: 5ms..50ms}}}
+      faults: [*midst]
 cluster:
   nodes: {one_of: [3, 4, 6, 9, 12, 18], weights: [3, 2, 3, 1, 1, 1]}
   partitions: 128
@@ -38,16 +52,6 @@ clients:
   - {name: quiet, count: 4, node: any, start: 1s, rate: 10, keys: 200, mix: {set: 1, get: 1}}
   - {name: after, count: 4, node: any, start: 12s, rate: 10, key_prefix: fa, keys: 200,
      mix: {set: 1}}
-faults:
-  - one_of:
-      - ~
-      - at: {between: 2s..6s}
-        for: {between: 200ms..2s}
-        nodes: random
-        <<:
-          one_of:
-            - {kind: {one_of: [crash, pause, stop]}}
-            - {kind: disk, disk: {bandwidth: 20KiB}}
 expect:
   availability: measured
   objectives: [{clients: after, within: 1s, at_least: 100%}]
