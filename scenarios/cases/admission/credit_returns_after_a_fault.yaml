@@ -3,7 +3,7 @@
 # - lane->limit += cost * parts / PARTS;
 # + (void)cost;
 name: credit_returns_after_a_fault
-seed_offset: 863618
+seed_offset: 863636
 duration: 8s
 cluster:
   partitions: 64

@@ -4,6 +4,7 @@
 # - bulk_rate_note_queue(&node->scheduler.bulk);
 # + (void)0;
 name: repair_fills_narrow_links
+seed_offset: 2
 duration: 80s
 converge_within: 900s
 cluster: {nodes: 3}

@@ -4,7 +4,7 @@
 # + (void)ceiling;
 # scenario: drawn/drawn_consensus by linearizability ballots
 name: consensus_lost_disk_votes
-seed_offset: 296
+seed_offset: 414
 duration: 5s
 cluster:
   nodes: {between: 3..5}
