@@ -3,7 +3,7 @@
 #include "engine/base/list.h"
 #include "sim/network/connection.h"
 
-enum { LARGE_READ_BYTES = 16 << 10 };
+enum { LARGE_READ_BYTES = 16 << 10, LINE_TIMES = 4 };
 
 bool client_line_is_for(const struct delivery *delivery) {
     bool keeps_order = delivery->kind == EVENT_LINK_ACCEPTED ||
@@ -82,11 +82,11 @@ static bool take_wanted(struct delivery_queue *waiting, const struct program *pr
     return false;
 }
 
-/* With less, busy peers would starve the clients of this host. */
+/* With less, commands would wait in the sockets, where the node can neither see nor refuse them. */
 static struct duration length_of_turn(const struct client_line *line, struct instant now) {
-    struct duration others = duration_between(line->others_began, now);
-    return line->others_began.nanoseconds != 0 && others.nanoseconds > CLIENT_LINE_TURN.nanoseconds
-               ? others
+    struct duration share = {LINE_TIMES * duration_between(line->others_began, now).nanoseconds};
+    return line->others_began.nanoseconds != 0 && share.nanoseconds > CLIENT_LINE_TURN.nanoseconds
+               ? share
                : CLIENT_LINE_TURN;
 }
 

@@ -28,12 +28,11 @@ enum {
     HOST_LOG_AHEAD_BYTES = 128 << 10,  /* in the page cache ahead of the log, at least */
     HOST_LOG_FILL_BYTES = 256 << 10,   /* zeros written ahead of a log that is synced often */
     HOST_WRITES_PER_SYNC_MAX = 8,      /* "often" means a sync within this many writes */
-    HOST_WRITE_WAITED_NANOSECONDS = 1000000, /* a write that took longer has waited for the disk */
-    HOST_PLAIN_SYNC_NANOSECONDS = 5000000,   /* a sync that takes longer is late */
-    HOST_BUSY_DISK_NANOSECONDS = 100000000,  /* how long later writes are expected to wait, too */
-    HOST_SPACE_MILLISECONDS = 1000,          /* between two looks at the free space */
-    HOST_CLIENTS_NANOSECONDS_MIN = 10000000, /* of one turn, for reading clients */
-    HOST_CLIENTS_NANOSECONDS_MAX = 100000000,
+    HOST_WRITE_WAITED_NANOSECONDS = 1000000,  /* a write that took longer has waited for the disk */
+    HOST_PLAIN_SYNC_NANOSECONDS = 5000000,    /* a sync that takes longer is late */
+    HOST_BUSY_DISK_NANOSECONDS = 100000000,   /* how long later writes are expected to wait, too */
+    HOST_SPACE_MILLISECONDS = 1000,           /* between two looks at the free space */
+    HOST_CLIENTS_NANOSECONDS_MIN = 10000000,  /* of one turn, for reading clients */
     HOST_HANDSHAKES_WAITING = 4,              /* for each thread; further connections are queued */
     HOST_READ_TRIES_MAX = 3,                  /* on the loop, before a thread waits for the disk */
     HOST_POOL_THREADS = 4,                    /* libuv's default */

@@ -9,7 +9,9 @@
  * wait long behind them. */
 #include "server/daemon/host/host_internal.h"
 
-enum { WINDOW_BYTES_MIN = 2 << 10 };
+#include "engine/base/min_max.h"
+
+enum { WINDOW_BYTES_MIN = 2 << 10, LINE_TIMES = 4 };
 
 static size_t wanted_bytes(const struct host_link *link) {
     uint64_t wanted = node_wants_bytes(link->host->node, link->id);
@@ -182,12 +184,13 @@ static void serve(struct host_link *link) {
     go_on(link);
 }
 
-/* The line gets as much time as all else has had since, or busy peers would starve it. */
+/* The line gets several times as long as all else has had since. Otherwise commands would wait in
+ * the sockets, where the node can neither see nor refuse them. */
 static void serve_line(struct host *host) {
     struct instant now = host_now();
-    uint64_t time = duration_between(host->line_waits_since, now).nanoseconds;
-    time = time < HOST_CLIENTS_NANOSECONDS_MIN ? HOST_CLIENTS_NANOSECONDS_MIN : time;
-    time = time > HOST_CLIENTS_NANOSECONDS_MAX ? HOST_CLIENTS_NANOSECONDS_MAX : time;
+    uint64_t time = LINE_TIMES * duration_between(host->line_waits_since, now).nanoseconds;
+    uint64_t most = duration_of_milliseconds(host->patience_milliseconds).nanoseconds / 5;
+    time = max_u64(min_u64(time, most), HOST_CLIENTS_NANOSECONDS_MIN);
     host->clients_until = instant_after(now, (struct duration){time});
     uint32_t served = 0;
     while (served < host->line.count && clients_have_time(host)) {
