@@ -29,7 +29,7 @@ static const char *why_busy(struct node *node, struct busy_cause cause) {
         return "this node is stopping";
     if (cause.kind == BUSY_MEMORY)
         return "this node is short of memory for commands and replies";
-    if (cause.member == MEMBER_NONE)
+    if (cause.asks_others && is_self(node, cause.member))
         return is_silent ? "the replicas of the key do not answer"
                          : "the replicas of the key are overloaded";
     if (is_self(node, cause.member))
@@ -37,6 +37,7 @@ static const char *why_busy(struct node *node, struct busy_cause cause) {
     struct buffer text = {0};
     text_append(&text, "node ");
     buffer_append(&text, node->members[cause.member].name);
+    text_append(&text, cause.asks_others ? ", or a replica that it asks," : "");
     text_append(&text,
                 is_silent ? " does not answer" : " is overloaded, or the link to it is slow");
     return route_keep_reason(node, &text);

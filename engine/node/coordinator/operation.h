@@ -71,10 +71,11 @@ struct partition_set;
 /* What the reply to a read shows of the key. */
 enum read_need { NEEDS_VALUE, NEEDS_LENGTH, NEEDS_STATE };
 
-/* Why a command has waited in vain. MEMBER_NONE stands for the replicas of its key. */
+/* Why a command has waited in vain. */
 struct busy_cause {
     enum { BUSY_NOT, BUSY_OVERLOADED, BUSY_SILENT, BUSY_MEMORY, BUSY_STOPPING } kind;
-    uint32_t member;
+    uint16_t member;
+    bool asks_others; /* The member coordinates, so it may only be waiting for other replicas. */
 };
 
 struct operation {
