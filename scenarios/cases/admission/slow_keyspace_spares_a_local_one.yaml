@@ -2,7 +2,7 @@
 # do not need the link must still be admitted.
 # proof: engine/node/coordinator/admission/admission_gate.c
 # - return (idle & others) != 0 &&
-# + return (idle & others) == others &&
+# + return false &&
 name: slow_keyspace_spares_a_local_one
 seed_offset: 48
 duration: 23s

@@ -1,8 +1,8 @@
 # Five updates of one key waited for each other across regions. Their owner took that for overload,
-# and refused one that had used half of its time.
+# and refused one that had come with little of its time left.
 # proof: engine/node/coordinator/admission/admission.c
-# - held >= LANE_FIRST / 2
-# + held > LANE_FIRST / 4
+# - request_halfway(request)) && own[LANE_UPDATE].held >= LANE_FIRST / 2
+# + request->began) && own[LANE_UPDATE].held > LANE_FIRST / 4
 name: few_updates_of_one_key_are_no_overload
 duration: 850300us
 converge_within: 456s
