@@ -14,6 +14,7 @@
 struct delete_race {
     bool is_judged; /* The model knew the key before, and all were acknowledged DELs. */
     bool was_disturbed;
+    bool was_more_than_paused;
     bool had_value;
     uint64_t deadline; /* the earliest that this value can have had; 0: none */
     uint32_t found;    /* the sum of their counts */

@@ -8,13 +8,15 @@
  *
  * Increments commute, so the model follows them also where they overlap. After any other overlap
  * it knows nothing of the key until the next SET or DEL. But of DELs that overlap only each other,
- * exactly one must find the value. Under faults, at least one must. */
+ * exactly one must find the value, also while nodes pause briefly. Under other faults, at least one
+ * must. */
 #include "harness/judge/oracles/oracle_updates.h"
 
 #include "engine/base/text.h"
 #include "harness/judge/oracles/command_model.h"
 #include "harness/judge/oracles/oracle_commands.h"
 #include "harness/judge/record/key_promises.h"
+#include "harness/judge/truth/uptime.h"
 #include "server/text/quoting.h"
 
 #include <inttypes.h>
@@ -274,13 +276,16 @@ static void check_race(struct history *history, uint32_t id, struct key_model *m
                        !write->is_uncounted && !write->is_of_flush &&
                        truth_ballots_since(&history->truth) <= write->begun;
     race->was_disturbed |= !write->was_undisturbed;
+    race->was_more_than_paused |= !write->was_undisturbed &&
+                                  !uptime_was_only_paused(history->truth.uptime, write->begun, now);
     race->found += write->has_found;
     if (!race->is_judged || model->under_way > 1 || race->found == race->had_value ||
         (race->deadline != 0 && history->updates->clocks.highest_of_all >= race->deadline))
         return;
     struct key_model met;
-    if (race->was_disturbed &&
-        (race->found > 0 || !foresee(history, write->key, write->begun, now, &met)))
+    if (race->found > 0
+            ? race->was_more_than_paused
+            : race->was_disturbed && !foresee(history, write->key, write->begun, now, &met))
         return;
     struct buffer key = {0};
     history_key_text(history, write->key, &key);

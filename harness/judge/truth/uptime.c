@@ -323,3 +323,16 @@ struct node_set uptime_within_reach(const struct uptime *uptime, uint32_t host, 
                          uptime_link(uptime, host, node)->spell.condition >= CONDITION_AILING);
     return nodes;
 }
+
+bool uptime_was_only_paused(const struct uptime *uptime, uint64_t begun, struct instant now) {
+    uint32_t paused = 0;
+    for (uint32_t node = 0; node < uptime->node_count; node++) {
+        const struct node_uptime *record = &uptime->nodes[node];
+        uint64_t longest = record->config->request_timeout.nanoseconds / 4;
+        if (record->is_still && (++paused > 1 || now.nanoseconds >= record->spell.since + longest))
+            return false;
+        if (record->replanned_at > uptime->only_paused_since)
+            return false;
+    }
+    return uptime->only_paused_since != 0 && uptime->only_paused_since <= begun;
+}

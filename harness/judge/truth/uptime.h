@@ -108,6 +108,8 @@ struct uptime {
     uint64_t links_changed_at; /* the latest spell or replacement of any link between nodes */
     uint64_t fault_at;   /* when a fault last began or ended; planned work is none. 0: never */
     bool may_have_hints; /* some node has stored a hint, or has restarted */
+    /* Since then, nothing but short pauses has disturbed the cluster; 0: more has, or none. */
+    uint64_t only_paused_since;
     void *context;
     /* False when the node does not serve. Null: nobody knows, so nothing is demanded. */
     bool (*find_replicas)(void *context, uint32_t node, uint32_t key, struct key_replicas *found);
@@ -182,6 +184,9 @@ uint64_t uptime_well_since(const struct uptime *uptime, uint32_t node, struct no
 /* Whether a request among these nodes may take longer than request_timeout, although they are
  * linked. */
 bool uptime_may_be_slow(const struct uptime *uptime, struct node_set nodes, uint64_t begun);
+/* Whether nothing has been wrong with the cluster, except that one node at a time was paused for
+ * less than a quarter of request_timeout. */
+bool uptime_was_only_paused(const struct uptime *uptime, uint64_t begun, struct instant now);
 /* The nodes that have taken clients, and to which nothing blocks the host's way now. */
 struct node_set uptime_within_reach(const struct uptime *uptime, uint32_t host, uint64_t begun);
 
