@@ -2,9 +2,9 @@
  *
  *     1. It asks for the key's timestamp first, and so is written once. A repeat could remove the
  *        lock of the next holder.
- *     2. The key's owner mints it, so only one of two DELs finds the value. It counts no value that
- *        the query has found deleted. If a value has come that is newer than the DEL, the owner
- *        writes nothing, and the DEL gets a later timestamp.
+ *     2. The key's owner mints it, even a slow one, so only one of two DELs finds the value. It
+ *        counts no value that the query has found deleted. If a value has come that is newer than
+ *        the DEL, the owner writes nothing, and the DEL gets a later timestamp.
  *     3. A replica may have promised a later ballot, whose SET XX or HSET has read the value, and
  *        would bring it back. Then the DEL ends with a ballot of its own, which deletes the key
  *        unless its value was born after the DEL (revision.h).
@@ -18,6 +18,24 @@
 #include "engine/node/coordinator/coordinator_internal.h"
 #include "engine/node/coordinator/quorum/owner_order.h"
 
+/* Two replicas that mint DELs at the same time both find the value. So an owner that is only slow
+ * or paused keeps its keys until this time. */
+struct instant delete_patient_until(const struct node *node, const struct request *request,
+                                    uint32_t member) {
+    const struct put_state *put = &request->put;
+    if (!put->is_client_delete || put->ignores_count || put->has_tried_owner)
+        return request->began;
+    return instant_earlier(request_halfway(request), forward_watch_lost_from(node, member));
+}
+
+static bool is_passed_over(struct node *node, const struct request *request, uint32_t member) {
+    if (slow_members_has(node, member) &&
+        (request->put.ignores_count || member_health(node, member) != HEALTH_SLOW))
+        return true;
+    return forward_watch_is_silent(node, member) &&
+           instant_reached(node->now, delete_patient_until(node, request, member));
+}
+
 uint32_t delete_other_owner(struct node *node, const struct request *request) {
     if (!request->put.is_client_delete || request->put.has_tried_owner)
         return 0;
@@ -25,9 +43,11 @@ uint32_t delete_other_owner(struct node *node, const struct request *request) {
     struct owner_order order = owner_order_of(node, quorum->keyspace, quorum->partition);
     uint32_t candidates = route_owners(node, quorum, request->began) & quorum->readers &
                           quorum_to_forward(quorum) & ~quorum->left_out;
+    if (request->round.kind == ROUND_FORWARD)
+        candidates &= quorum_round_untried(&request->round) | quorum_places_of(quorum, node->self);
     for (uint32_t i = 0; i < order.count; i++) {
         uint32_t member = order.members[i], place = quorum_places_of(quorum, member) & candidates;
-        if (place != 0 && !slow_members_has(node, member) && !forward_watch_is_silent(node, member))
+        if (place != 0 && !is_passed_over(node, request, member))
             return is_self(node, member) ? 0 : place;
     }
     return 0;
@@ -125,8 +145,28 @@ bool delete_has_heard_enough(struct node *node, const struct request *request) {
            (quorum_round_slots(round, SLOT_ASKED) & delete_other_owner(node, request)) == 0;
 }
 
-/* A silent owner is awaited as long as a hedge, and the replicas that are needed for half of the
- * time. */
+/* A DEL that is forwarded to a frozen owner may lose its count. So it waits here instead. */
+static bool awaits_owner(struct node *node, struct request *request) {
+    const struct quorum_round *round = &request->round;
+    uint32_t place = delete_other_owner(node, request) & quorum_round_slots(round, SLOT_ASKED);
+    if (place == 0)
+        return false;
+    uint32_t owner = round->quorum.list[__builtin_ctz(place)];
+    struct instant due = forward_watch_due(node, owner, request->began);
+    if (instant_reached(node->now, due)) {
+        forward_watch_give_up(node, owner);
+        due = INSTANT_NEVER;
+    }
+    struct instant until = delete_patient_until(node, request, owner);
+    if (instant_reached(node->now, until))
+        return false;
+    due = instant_earlier(due, until);
+    if (instant_before(due, request->timer.due))
+        deadlines_set(&node->deadlines, &request->timer, due);
+    return true;
+}
+
+/* The replicas that are needed are awaited for half of the time. */
 static bool has_waited_enough(const struct node *node, const struct request *request) {
     bool is_hedged = node->config.hedge_after.nanoseconds != 0 && request_is_hedged(request);
     return instant_reached(node->now, request_halfway(request)) ||
@@ -136,6 +176,8 @@ static bool has_waited_enough(const struct node *node, const struct request *req
 /* A DEL that has heard too few may be older than an acknowledged SET. So it may be repeated like
  * one, but not above a ballot. */
 bool delete_end_query(struct node *node, struct request *request) {
+    if (awaits_owner(node, request))
+        return false;
     if (quorum_round_awaited(&request->round) > 0 && !delete_has_heard_enough(node, request) &&
         !has_waited_enough(node, request)) {
         request_hedge_halfway(node, request);
@@ -168,6 +210,29 @@ static void encode_steps(const struct node *node, struct timestamp at, struct bu
 static void end_in_doubt(struct node *node, const struct request *request, const char *reason) {
     struct operation operation = request_operation(request);
     operation_fail(node, &operation, OPERATION_IN_DOUBT, reason);
+}
+
+static bool shares_counting(const struct request *request) {
+    const struct put_state *put = &request->put;
+    bool counts = request->from_peer ? put->deletes && put->has_found_value
+                                     : put->is_client_delete && !put->ignores_count;
+    return counts && request->round.quorum.n > 1;
+}
+
+/* While this node was paused, the next owner may have counted the value. Its tombstone then lies in
+ * a socket here, or is on its way. */
+struct instant delete_mints_from(const struct node *node, const struct request *request) {
+    struct instant woke_at = node->coordinator->woke_at;
+    if (woke_at.nanoseconds == 0 || !shares_counting(request))
+        return request->began;
+    return instant_after(woke_at, (struct duration){node->config.request_timeout.nanoseconds / 16});
+}
+
+/* It may have been minted before the pause, and have reached no other replica. */
+bool delete_may_count_twice(const struct node *node, const struct request *request) {
+    return shares_counting(request) && request->write.existed &&
+           (instant_before(request->began, node->coordinator->woke_at) ||
+            standstill_concerns(node, request->began));
 }
 
 /* For a DEL that is stored, and takes no ballot. False if it knows its count. */

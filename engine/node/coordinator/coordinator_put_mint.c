@@ -148,6 +148,11 @@ void coordinator_put_place(struct node *node, struct request *request, struct by
         forward(node, request);
         return;
     }
+    if (instant_before(node->now, delete_mints_from(node, request))) {
+        put_keep(request, value, context);
+        hold(node, request, delete_mints_from(node, request));
+        return;
+    }
     MARK_IF(node, !request->from_peer && !quorum->self_is_reader, NEXT_REPLICA_MINTS);
     bool has_floor = route_may_mint(node, quorum);
     if (!has_floor && instant_before(node->now, request_halfway(request)) &&

@@ -65,3 +65,19 @@ void forward_watch_give_up(struct node *node, uint32_t member) {
 bool forward_watch_is_silent(const struct node *node, uint32_t member) {
     return node->coordinator->members[member].watch.is_silent;
 }
+
+/* An idle node makes a step in each quarter of the timeout, so it can notice a pause this long. */
+static struct duration patience(const struct node *node) {
+    return (struct duration){node->config.request_timeout.nanoseconds / 8 * 3};
+}
+
+void forward_watch_note_step(struct node *node, struct instant former_step) {
+    if (node->phase == NODE_SERVING &&
+        instant_reached(node->now, instant_after(former_step, patience(node))))
+        node->coordinator->woke_at = node->now;
+}
+
+struct instant forward_watch_lost_from(const struct node *node, uint32_t member) {
+    const struct forward_watch *watch = &node->coordinator->members[member].watch;
+    return watch->is_silent ? instant_after(watch->given_up_at, patience(node)) : INSTANT_NEVER;
+}

@@ -35,5 +35,10 @@ void forward_watch_time(struct node *node, uint32_t member, struct instant sent_
 struct instant forward_watch_due(const struct node *node, uint32_t member, struct instant sent_at);
 void forward_watch_give_up(struct node *node, uint32_t member);
 bool forward_watch_is_silent(const struct node *node, uint32_t member);
+/* When a silent member loses its DELs to the next owner. INSTANT_NEVER if it is not silent. */
+struct instant forward_watch_lost_from(const struct node *node, uint32_t member);
+/* At the beginning of each step. Sets `woke_at` if this node has made no step for so long that the
+ * others may have taken it for lost. */
+void forward_watch_note_step(struct node *node, struct instant former_step);
 
 #endif

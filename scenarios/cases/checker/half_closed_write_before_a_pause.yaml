@@ -47,8 +47,8 @@ disk:
 clients:
   - {name: b, count: 1, timeout: 12ms, key_prefix: "kr:"}
 operations:
-  - {at: 10ms, client: b1, node: n3, reset: "kr:76"}
-  - {at: 30ms, client: b1, remove: "kr:76"}
+  - {at: 10ms, client: b1, node: n3, reset: "kr:1"}
+  - {at: 30ms, client: b1, remove: "kr:1"}
 faults:
   - {at: 8ms, kind: partition, for: 33ms, groups: ["n1 n2", n3]}
   - {at: 42ms, kind: pause, nodes: "n2 n3", for: 317ms}

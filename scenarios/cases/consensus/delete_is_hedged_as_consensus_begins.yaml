@@ -4,14 +4,16 @@
 # - if (may_be_done && request->round.quorum.keyspace->config.linearizable)
 # + if (false)
 name: delete_is_hedged_as_consensus_begins
-duration: 3s
+duration: 4s
 cluster:
   nodes: 4
   partitions: 1
   gossip_interval: 100ms
   keyspace: {n: 3, r: 2, w: 2, dw: 2, sloppy: false, strict: true, atomicity: best_effort}
-network: {link: {latency: 1ms, messages: [{kinds: put, latency: 100ms..400ms}]}}
+network: {link: {latency: 1ms, messages: [{kinds: put, latency: 900ms}]}}
 clients:
-  - {name: c, count: 8, node: any, start: 800ms, keys: 4, mix: {set: 2, remove: 2, incr: 1, get: 4}}
+  - {name: c, count: 8, node: any, start: 900ms, stop: 950ms, keys: 4, mix: {remove: 1}}
 faults:
   - {at: 1s, kind: keyspaces, cluster: {keyspace: {linearizable: true}}}
+expect:
+  figures: [{figure: writes_in_doubt, at_most: 0}]

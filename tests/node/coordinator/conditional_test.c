@@ -219,13 +219,7 @@ static void a_delete_before_a_set_counts_what_its_node_has_missed(void **state) 
     ASSERT_REPLY(cluster, second, "GET k", "new");
 }
 
-/* Returns a node that is no replica. Its DEL is minted by the owner, whose answer is held up, and
- * so is hedged at a replica that has the tombstone already. */
-static uint32_t delete_through_a_silent_owner(void) {
-    start_nodes(NODES + 1, 2);
-    uint32_t outsider = 0 + 1 + 2 + 3 - first - second - third;
-    ASSERT_REPLY(cluster, outsider, "SET k v", "+OK");
-    wait_milliseconds(3000);
+static void send_delete_and_silence_owner(uint32_t outsider) {
     for (uint32_t node = 0; node <= NODES; node++)
         small_cluster_hold_disk(cluster, node, node != outsider);
     small_lines_send(cluster, outsider, "DEL k");
@@ -233,7 +227,17 @@ static uint32_t delete_through_a_silent_owner(void) {
     small_cluster_stall(cluster, first, outsider, true);
     for (uint32_t node = 0; node <= NODES; node++)
         small_cluster_hold_disk(cluster, node, false);
-    wait_milliseconds(200);
+    wait_milliseconds(1000); /* until the DEL has gone to the next owner */
+}
+
+/* Returns a node that is no replica. Its DEL is minted by the owner, whose answer is held up, and
+ * so is hedged at a replica that has the tombstone already. */
+static uint32_t delete_through_a_silent_owner(void) {
+    start_nodes(NODES + 1, 2);
+    uint32_t outsider = 0 + 1 + 2 + 3 - first - second - third;
+    ASSERT_REPLY(cluster, outsider, "SET k v", "+OK");
+    wait_milliseconds(3000);
+    send_delete_and_silence_owner(outsider);
     return outsider;
 }
 
@@ -264,9 +268,7 @@ static void a_hedged_delete_of_an_absent_key_waits_for_no_count(void **state) {
     start_nodes(NODES + 1, 2);
     uint32_t outsider = 0 + 1 + 2 + 3 - first - second - third;
     wait_milliseconds(3000);
-    small_cluster_freeze(cluster, first, true);
-    small_lines_send(cluster, outsider, "DEL k");
-    wait_milliseconds(400);
+    send_delete_and_silence_owner(outsider);
     small_cluster_freeze(cluster, outsider, true); /* so it must have answered by now */
     assert_true(small_lines_hear(cluster, outsider, ":0"));
 }

@@ -4,9 +4,9 @@
 # - put->handed_number = request->number;
 # + put->untold_counts = 0;
 name: first_delete_passes_its_hedge
+seed_offset: 952599
 duration: 2719509839ns
 converge_within: 199200ms
-seed_offset: 952510
 spelling: sorted_sets
 cluster:
   forms_first: false
@@ -65,7 +65,7 @@ clients:
 operations:
   - {at: 1515900us, client: b1, node: n3, cas: "ab:5", size: 400}
   - {at: 1600ms, client: b2, node: n5, cas: "ab:24", size: 400}
-  - {at: 1906350567ns, client: b2, cas: "ab:10", size: 400}
+  - {at: 2087800us, client: b2, cas: "ab:10", size: 400}
   - {at: 2125900us, client: a1, node: n5, keepttl: "ab:24", size: 400}
   - {at: 2160ms, client: eraser2, node: n4, set: eraser28, size: 400}
   - {at: 2180ms, client: eraser1, node: n2, set: eraser26, size: 400}
@@ -85,7 +85,7 @@ expect:
   sample_every: 72ms
   progress_suffices: true
   activity: off
-  marks: [session_pushes, siblings_merged, delete_taken_back]
+  marks: [siblings_merged, delete_taken_back]
 reaches:
   - {figure: writes, at_least: 1}
   - {figure: reads, at_least: 1}
