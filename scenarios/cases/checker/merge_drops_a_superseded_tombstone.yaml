@@ -3,7 +3,7 @@
 # - return tombstone->version->is_superseded;
 # + return false;
 name: merge_drops_a_superseded_tombstone
-seed_offset: 19
+seed_offset: 25
 duration: 2s
 cluster:
   nodes: 3

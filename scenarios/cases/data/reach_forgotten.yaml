@@ -4,7 +4,7 @@
 # + return (struct timestamp){reach.value == 1};
 # scenario: cases/checker/merge_drops_a_superseded_tombstone by regular_reads
 name: reach_forgotten
-seed_offset: 19
+seed_offset: 25
 duration: 2s
 cluster:
   nodes: 3
