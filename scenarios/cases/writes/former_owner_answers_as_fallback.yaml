@@ -6,7 +6,7 @@
 # proof: engine/node/coordinator/write_round.c
 # - message.request = request->fallback_number;
 name: former_owner_answers_as_fallback
-seed_offset: 96428
+seed_offset: 96939
 duration: 6961ms
 converge_within: 120s
 cluster:
