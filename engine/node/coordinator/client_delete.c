@@ -160,6 +160,8 @@ static bool awaits_owner(struct node *node, struct request *request) {
     struct instant until = delete_patient_until(node, request, owner);
     if (instant_reached(node->now, until))
         return false;
+    if (forward_watch_is_silent(node, owner))
+        admission_release(node, request); /* or its credit would hold up other writes */
     due = instant_earlier(due, until);
     if (instant_before(due, request->timer.due))
         deadlines_set(&node->deadlines, &request->timer, due);
