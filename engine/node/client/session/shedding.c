@@ -20,9 +20,13 @@ static void pass_time(struct shedding *shedding, struct duration timeout, struct
     shedding->period_ends = after_halves(now, timeout, 1);
 }
 
+/* After a flood, refusals at each pause of a disk must not keep the wait short for the next. */
 void shedding_note_waiter(struct shedding *shedding, struct duration timeout, struct instant now) {
     pass_time(shedding, timeout, now);
     shedding->was_empty |= shedding->waiting == 0;
+    uint64_t left = duration_between(now, shedding->overloaded_until).nanoseconds;
+    if (shedding->waiting == 0 && left < timeout.nanoseconds / 4 * 3)
+        shedding->overloaded_until = now;
     bool was_short = shedding->short_until.nanoseconds != 0;
     uint64_t servable = (uint64_t)shedding->served_before * 3 / 2;
     if (++shedding->waiting <= (was_short ? 1 : 2) * servable)
@@ -51,9 +55,7 @@ void shedding_note_refusal(struct shedding *shedding, struct duration timeout, s
 struct duration shedding_patience(const struct shedding *shedding, struct duration timeout,
                                   bool has_left, struct instant now) {
     bool is_overloaded = instant_before(now, shedding->overloaded_until);
-    /* After a flood, refusals at each pause of a disk must not keep the wait short for the next. */
-    bool is_impatient =
-        has_left && instant_before(after_halves(now, timeout, 1), shedding->overloaded_until);
+    bool is_impatient = has_left && is_overloaded;
     if (is_impatient && shedding->refuses_most)
         return (struct duration){timeout.nanoseconds / 32};
     bool is_crowded =

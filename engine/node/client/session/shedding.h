@@ -1,14 +1,13 @@
 /* shedding: how long the readers or the writers of one keyspace may wait for credit.
  *
  * A command waits for three quarters of request_timeout. Once one has waited in vain, the keyspace
- * is overloaded, until nobody was refused for a timeout. A long line then only makes all answers
- * late, so commands wait for
+ * is overloaded, until nobody was refused for a timeout, or for a quarter of it and the line is
+ * empty. A long line then only makes all answers late, so commands wait for
  *
  *     an eighth of it     while more wait than could be served in the long time (at first: twice
  *                         as many), or a client has lately given up while it waited
  *     a thirty-second     if a client has given up, and most commands of a flood are refused
  *
- * A client that has given up counts only while the last refusal is less than half a timeout ago.
  * Clients that await each answer get the long time back, if that serves them all. A line that
  * overflows again belongs to a flood, and would leave a backlog at its end. It stays short for
  * eight timeouts, or until most commands are served.

@@ -115,8 +115,12 @@ static void a_pause_soon_after_a_flood_has_the_long_line(void **state) {
     struct shedding shedding = {0};
     shedding_note_refusal(&shedding, TIMEOUT, at(1000));
     serve(&shedding, 50, 1000, 5000, true);
-    assert_int_equal(hurried(&shedding, 5900), SHORT);
-    assert_int_equal(hurried(&shedding, 6100), LONG);
+    serve(&shedding, 1, 5000, 5400, false);
+    assert_int_equal(hurried(&shedding, 5400), SHORT);
+    serve(&shedding, 50, 5400, 5600, false);
+    assert_int_equal(hurried(&shedding, 5600), SHORT);
+    serve(&shedding, 1, 5600, 5610, false);
+    assert_int_equal(hurried(&shedding, 5610), LONG);
 }
 
 static void a_flood_of_clients_that_leave_has_the_shortest_line(void **state) {
