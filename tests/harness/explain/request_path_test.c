@@ -211,14 +211,14 @@ static void a_write_that_loses_to_a_clock_is_marked_where_it_gets_its_timestamp(
     /* The winner replaces the loser only if the partition ends before the read. */
     static const char *const ROWS[][3] = {{"set", "1200ms", BOUND},
                                           {"set", "3s", BOUND},
-                                          {"del", "1200ms", BOUND},
+                                          {"del", "2200ms", BOUND},
                                           {"set", "1200ms", "stale_reads: checked"}};
     for (size_t i = 0; i < sizeof ROWS / sizeof ROWS[0]; i++) {
         char rest[500];
         (void)snprintf(rest, sizeof rest,
                        "operations: [{at: 500ms, client: web1, node: n1, set: k0},\n"
                        "             {at: 1500ms, client: web1, node: n1, set: k0},\n"
-                       "             {at: 2s, client: web1, node: n3, %s: k0},\n"
+                       "             {at: 2s, client: web1, node: n4, %s: k0},\n"
                        "             {at: 3900ms, client: web1, node: n1, get: k0}]\n"
                        "faults: [{at: 1s, for: %s, kind: partition, groups: [n1 n2, rest]},\n"
                        "         {at: 1200ms, kind: clock_step, nodes: n1 n2, by: 2s}]\n"
@@ -230,7 +230,7 @@ static void a_write_that_loses_to_a_clock_is_marked_where_it_gets_its_timestamp(
             rest);
         assert_null(strstr((const char *)story.data, "<== #2"));
         assert_tells(story,
-                     (const char *[]){"gives #2 of k0 timestamp 3.5", "n3 > gives ",
+                     (const char *[]){"gives #2 of k0 timestamp 3.5", "n4 > gives ",
                                       "<== #3 loses here", "the nodes' clocks differ", NULL},
                      40);
     }
