@@ -1,6 +1,6 @@
 /* client_line: a host with flow control reads from its clients as the daemon does.
  *
- *     a turn:  | all that is in the inbox | clients: four times as long, CLIENT_LINE_TURN at least |
+ *     a turn:  | all of the inbox | clients: four times as long, CLIENT_LINE_TURN at least |
  *
  * A client's bytes stay in the line for as long as the program wants none of them, and the program
  * gets no more at once than it wants. The sender is not held up: the line stands for buffers of any
