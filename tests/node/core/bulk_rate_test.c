@@ -132,7 +132,7 @@ static void the_brake_holds_work_back_for_only_seconds_at_once(void **state) {
     (void)state;
     struct instant now = {1000000000};
     struct bulk_rate rate = {.brakes[BULK_REPAIR] = {.limit = STREAM_BRAKE_LEAST, .began = now}};
-    bulk_rate_note_work(&rate, BULK_REPAIR, 8 * MIB, now);
+    bulk_rate_note_work(&rate, BULK_REPAIR, (uint64_t)8 * MIB, now);
     for (uint32_t i = 0; i < 100; i++)
         bulk_rate_note_work(&rate, BULK_REPAIR, PIECE, now);
     assert_in_range(duration_between(now, rate.due[BULK_REPAIR]).nanoseconds,

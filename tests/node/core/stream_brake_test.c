@@ -77,7 +77,7 @@ static void brake_slow_stream(struct stream *stream) {
     for (uint32_t i = 0; i < 20; i++) {
         stream_brake_note_queue(&stream->brake);
         struct duration pause =
-            stream_brake_pause(&stream->brake, 2 * STREAM_BRAKE_LEAST, stream->now);
+            stream_brake_pause(&stream->brake, 2 * (uint64_t)STREAM_BRAKE_LEAST, stream->now);
         stream->now = instant_after(stream->now,
                                     pause.nanoseconds > 0 ? pause : duration_of_milliseconds(500));
     }
@@ -94,7 +94,7 @@ static void the_limit_rises_with_time_however_few_pieces_go(void **state) {
     (void)state;
     struct stream stream = {0};
     brake_slow_stream(&stream);
-    (void)stream_brake_pause(&stream.brake, 2 * STREAM_BRAKE_LEAST, stream.now);
+    (void)stream_brake_pause(&stream.brake, 2 * (uint64_t)STREAM_BRAKE_LEAST, stream.now);
     assert_in_range(stream.brake.limit, STREAM_BRAKE_LEAST * 3 / 2, STREAM_BRAKE_LEAST * 2);
 }
 
