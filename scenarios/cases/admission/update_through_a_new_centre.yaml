@@ -1,5 +1,5 @@
 # With w: local, a data centre whose replicas were still being filled refused every update.
-# proof: engine/node/coordinator/update_route.c
+# proof: engine/node/coordinator/quorum/owner_order.c
 # - (quorum_to_forward(quorum) & quorum->readers) == 0
 # + false
 name: update_through_a_new_centre

@@ -1,6 +1,7 @@
 /* Which lane a command waits for, and which replicas a request does without. */
 #include "engine/base/mark.h"
 #include "engine/node/coordinator/coordinator_internal.h"
+#include "engine/node/coordinator/quorum/owner_order.h"
 #include "engine/store/store_turns.h"
 
 /* A shorter queue is worth no hints. */
@@ -116,7 +117,7 @@ static struct lane *forward_gate(struct node *node, const struct quorum *plan, u
  * owns meet the same queue, so its lanes for writes show it sooner, unless syncs are slow. */
 static struct lane *update_gate(struct node *node, const struct quorum *plan, uint32_t usable,
                                 enum admission_turn turn) {
-    uint32_t owner = update_first_owner(node, plan, usable, false);
+    uint32_t owner = update_first_owner(node, plan, usable, slow_members_places(node, plan), false);
     if (owner == MEMBER_NONE)
         return NULL;
     struct lane *lane = &admission_lanes(node, plan->keyspace, owner)[LANE_UPDATE];

@@ -204,3 +204,10 @@ enum standing slow_members_standing(const struct node *node, uint32_t member) {
                    nearest < pause_between_owners(node).nanoseconds;
     return changes ? STANDING_CHANGES : STANDING_SLOW;
 }
+
+uint32_t slow_members_places(const struct node *node, const struct quorum *quorum) {
+    uint32_t places = 0;
+    for (uint32_t i = 0; i < quorum->n; i++)
+        places |= (uint32_t)(slow_members_standing(node, quorum->list[i]) == STANDING_SLOW) << i;
+    return places;
+}

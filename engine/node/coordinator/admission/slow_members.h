@@ -25,6 +25,7 @@
 #include "engine/node/core/health.h"
 
 struct node;
+struct quorum;
 
 /* What this node knows about the speed of one member, which may be this node. */
 struct slowness {
@@ -58,5 +59,7 @@ void slow_members_beat(struct node *node);
 
 bool slow_members_has(const struct node *node, uint32_t member);
 enum standing slow_members_standing(const struct node *node, uint32_t member);
+/* The replicas with STANDING_SLOW: a bit for each place. */
+uint32_t slow_members_places(const struct node *node, const struct quorum *quorum);
 
 #endif

@@ -2,6 +2,7 @@
 
 #include "engine/base/hash.h"
 #include "engine/node/core/core.h"
+#include "engine/node/peers/peers.h"
 
 /* A plain n has its places in the same list, so it would follow the names too. */
 static bool any_keyspace_names_centres(const struct node *node) {
@@ -45,4 +46,28 @@ struct owner_order owner_order_of(const struct node *node, const struct keyspace
     if (any_keyspace_names_centres(node) && cluster_allows(node, PROTOCOL_DEFAULTS))
         sort_readers(node, &place, order.members);
     return order;
+}
+
+bool update_goes_elsewhere(const struct quorum *quorum) {
+    return (quorum_to_forward(quorum) & quorum->readers) == 0;
+}
+
+uint32_t update_first_owner(struct node *node, const struct quorum *quorum, uint32_t usable,
+                            uint32_t slow, bool from_peer) {
+    struct owner_order order = owner_order_of(node, quorum->keyspace, quorum->partition);
+    uint32_t candidates = usable & quorum->readers & ~(uint32_t)quorum->left_out;
+    if (!from_peer && !update_goes_elsewhere(quorum))
+        candidates &= quorum_to_forward(quorum);
+    struct candidate best = {.member = MEMBER_NONE};
+    for (uint32_t i = 0; i < order.count && best.health != HEALTH_SOUND; i++) {
+        uint32_t member = order.members[i];
+        if ((quorum_places_of(quorum, member) & candidates) == 0 ||
+            (from_peer && !is_self(node, member)))
+            continue;
+        /* In the pause between two owners, updates wait for the one that steps back or returns. */
+        bool is_slow = (quorum_places_of(quorum, member) & slow) != 0;
+        enum health health = is_slow ? member_health(node, member) : HEALTH_SOUND;
+        health_consider(&best, (struct candidate){member, health, 0});
+    }
+    return best.member;
 }

@@ -16,6 +16,7 @@
 #ifndef DUNLIN_NODE_OWNER_ORDER_H
 #define DUNLIN_NODE_OWNER_ORDER_H
 
+#include "engine/node/coordinator/quorum/quorum_needs.h"
 #include "engine/node/core/placement.h"
 
 struct owner_order {
@@ -25,5 +26,12 @@ struct owner_order {
 
 struct owner_order owner_order_of(const struct node *node, const struct keyspace *keyspace,
                                   uint16_t partition);
+/* Only an owner that is filled can apply an update. One elsewhere does not know which replicas are
+ * local here, so it is told to wait for all. */
+bool update_goes_elsewhere(const struct quorum *quorum);
+/* The one of the `usable` owners that applies the key's updates, or MEMBER_NONE. `slow` has the
+ * places of those that have stepped back. */
+uint32_t update_first_owner(struct node *node, const struct quorum *quorum, uint32_t usable,
+                            uint32_t slow, bool from_peer);
 
 #endif
