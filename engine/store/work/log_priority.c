@@ -18,7 +18,9 @@ void log_priority_note_slice(struct log_priority *priority, const struct log_wri
     uint64_t owed = first_owed(log), pause = priority->pause.nanoseconds;
     if (owed == 0 || owed != priority->awaited)
         priority->awaited_since = now;
-    if (duration_between(priority->awaited_since, now).nanoseconds >= LATE)
+    bool is_long = priority->write_bytes != 0 && priority->write_bytes < SLICE_BYTES_MIN;
+    if (duration_between(priority->awaited_since, now).nanoseconds >= LATE ||
+        (is_long && owed != 0))
         pause = 2 * max_u64(pause, duration_between(priority->sliced_at, now).nanoseconds);
     else
         pause = pause < MILLISECOND ? 0 : pause - pause / 16;

@@ -6,7 +6,8 @@
  * the log has written as much as the slice, so a flush keeps up with the writers.
  *
  * One long write would hold the log up too. So a slice is no more than the disk has lately written
- * in those 50 ms, and the first one is small.
+ * in those 50 ms, and the first one is small. Where even the least slice takes longer, the log
+ * counts as held up whenever it waits.
  *
  *     log_priority_note_slice(&priority, &log, bytes, now);
  *     if (instant_reached(now, log_priority_due(&priority, &log))) ...

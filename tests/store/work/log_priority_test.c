@@ -71,12 +71,27 @@ static void a_table_is_written_in_pieces_that_the_disk_takes_in_a_moment(void **
     assert_int_equal(log_priority_write_bytes(&priority), 32 << 10);
 }
 
+static void slices_that_are_always_long_pause_although_the_log_moves(void **state) {
+    (void)state;
+    struct log_writer log = {.wanted = 5, .durable = 4}, idle = {0};
+    struct log_priority priority = {0};
+    log_priority_note_slice(&priority, &log, 32 << 10, at(1000));
+    log_priority_note_write(&priority, 32 << 10, duration_of_milliseconds(160));
+    struct log_priority beside_idle = priority;
+    log.durable = log.wanted++;
+    log_priority_note_slice(&priority, &log, 32 << 10, at(1160));
+    assert_int_equal(log_priority_due(&priority, &log).nanoseconds, at(1480).nanoseconds);
+    log_priority_note_slice(&beside_idle, &idle, 32 << 10, at(1160));
+    assert_int_equal(log_priority_due(&beside_idle, &idle).nanoseconds, 0);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(slices_pause_only_if_they_may_hold_up_a_request),
         cmocka_unit_test(a_pause_ends_when_the_log_has_written_as_much),
         cmocka_unit_test(pauses_are_bounded_and_fade_while_the_log_moves),
         cmocka_unit_test(a_table_is_written_in_pieces_that_the_disk_takes_in_a_moment),
+        cmocka_unit_test(slices_that_are_always_long_pause_although_the_log_moves),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
