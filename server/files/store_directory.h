@@ -34,6 +34,7 @@ struct store_file {
     /* The end of all writes since it was opened, and of the space that was allocated to it while it
      * was empty. Between the two it has only zeros. */
     uint64_t unwritten_from, unwritten_to;
+    uint64_t fill_bytes, filled_at; /* the last zeros that went ahead of the writes, and when */
     uint64_t last_new_write; /* the last of `writes` that went beyond all before it */
     bool is_detached; /* its name was given to another file or removed: closed with the last
                        * release */

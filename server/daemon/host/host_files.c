@@ -228,9 +228,18 @@ static void read_log_ahead(const struct effect *write, int descriptor) {
         (void)posix_fadvise(descriptor, (off_t)end, 2 * HOST_LOG_AHEAD_BYTES, POSIX_FADV_WILLNEED);
 }
 
+/* Writes wait behind the zeros, so these are about what the log has lately written in a moment. */
+static uint64_t next_fill(struct store_file *file, uint64_t now) {
+    bool was_used_soon = now - file->filled_at < HOST_LOG_FILL_NANOSECONDS;
+    uint64_t bytes = was_used_soon ? 2 * file->fill_bytes : file->fill_bytes / 2;
+    file->fill_bytes = min_u64(max_u64(bytes, HOST_LOG_FILL_BYTES_MIN), HOST_LOG_FILL_BYTES_MAX);
+    file->filled_at = now;
+    return file->fill_bytes;
+}
+
 /* The first write to allocated space changes metadata, which doubles the time of its sync. So where
  * syncs are frequent, zeros go ahead of the writes. Returns how many this write takes along. */
-static uint64_t take_zeros(struct store_file *file, const struct effect *write) {
+static uint64_t take_zeros(struct store_file *file, const struct effect *write, uint64_t now) {
     uint64_t end = write->offset + write->bytes.size;
     if (end <= file->unwritten_from)
         return 0;
@@ -239,7 +248,7 @@ static uint64_t take_zeros(struct store_file *file, const struct effect *write) 
                            file->writes > HOST_WRITES_PER_SYNC_MAX;
     bool fills =
         is_synced_often && end < file->unwritten_to && write->bytes.size < HOST_LONG_WRITE_BYTES;
-    file->unwritten_from = fills ? min_u64(end + HOST_LOG_FILL_BYTES, file->unwritten_to) : end;
+    file->unwritten_from = fills ? min_u64(end + next_fill(file, now), file->unwritten_to) : end;
     return file->unwritten_from - end;
 }
 
@@ -253,7 +262,7 @@ static void perform_write(struct host *host, const struct effect *effect) {
     }
     if (effect->file.kind == FILE_LOG && effect->bytes.size < HOST_LONG_WRITE_BYTES)
         read_log_ahead(effect, file->descriptor);
-    uint64_t zeros = take_zeros(file, effect), now = uv_hrtime();
+    uint64_t now = uv_hrtime(), zeros = take_zeros(file, effect, now);
     if (zeros > 0 || goes_to_pool(host, effect, file, now)) {
         write_in_pool(host, effect, file, zeros);
         return;

@@ -20,14 +20,16 @@
 #include <uv.h>
 
 enum {
-    HOST_SETTLE_NANOSECONDS = 250000,  /* for completions that lead to further ones */
-    HOST_WINDOWS_MEMORY_SHARE = 32,    /* the part of limits.memory for clients' windows */
-    HOST_WIDE_WINDOWS_TIMES = 8,       /* factor on that part for the windows of large senders */
-    HOST_LOST_PER_TURN_MAX = 64,       /* lost links closed per turn: closing a socket is slow */
-    HOST_LONG_WRITE_BYTES = 128 << 10, /* a write this long goes to another thread */
-    HOST_LOG_AHEAD_BYTES = 128 << 10,  /* in the page cache ahead of the log, at least */
-    HOST_LOG_FILL_BYTES = 256 << 10,   /* zeros written ahead of a log that is synced often */
-    HOST_WRITES_PER_SYNC_MAX = 8,      /* "often" means a sync within this many writes */
+    HOST_SETTLE_NANOSECONDS = 250000,   /* for completions that lead to further ones */
+    HOST_WINDOWS_MEMORY_SHARE = 32,     /* the part of limits.memory for clients' windows */
+    HOST_WIDE_WINDOWS_TIMES = 8,        /* factor on that part for the windows of large senders */
+    HOST_LOST_PER_TURN_MAX = 64,        /* lost links closed per turn: closing a socket is slow */
+    HOST_LONG_WRITE_BYTES = 128 << 10,  /* a write this long goes to another thread */
+    HOST_LOG_AHEAD_BYTES = 128 << 10,   /* in the page cache ahead of the log, at least */
+    HOST_LOG_FILL_BYTES_MIN = 32 << 10, /* zeros written ahead of a log that is synced often */
+    HOST_LOG_FILL_BYTES_MAX = 256 << 10,
+    HOST_LOG_FILL_NANOSECONDS = 100000000,    /* for which they should last */
+    HOST_WRITES_PER_SYNC_MAX = 8,             /* "often" means a sync within this many writes */
     HOST_WRITE_WAITED_NANOSECONDS = 1000000,  /* a write that took longer has waited for the disk */
     HOST_PLAIN_SYNC_NANOSECONDS = 5000000,    /* a sync that takes longer is late */
     HOST_BUSY_DISK_NANOSECONDS = 100000000,   /* how long later writes are expected to wait, too */
