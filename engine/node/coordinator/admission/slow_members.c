@@ -84,11 +84,6 @@ void slow_members_time(struct node *node, const struct ticket *ticket, bool is_a
 
 /* --- the slow node, and those that it tells --------------------------------------------------- */
 
-static void note_ailment(struct node *node, uint32_t member, uint64_t told) {
-    bool is_told = told >= HEALTH_STALLED && told <= HEALTH_SLOW;
-    member_health_hear(node, member, is_told ? (enum health)told : HEALTH_READS_ONLY);
-}
-
 static void pass_over_for(struct node *node, uint32_t member, struct duration time) {
     struct slowness *slowness = slowness_of(node, member);
     if (!slow_members_has(node, member))
@@ -101,17 +96,15 @@ static void pass_over_for(struct node *node, uint32_t member, struct duration ti
 }
 
 void slow_members_tell(struct node *node, uint32_t member) {
-    if (!slow_members_has(node, node->self))
+    if (is_self(node, member) || !slow_members_has(node, node->self))
         return;
     struct duration left = duration_between(node->now, slowness_of(node, node->self)->until);
     send_notice(node, member, PEER_BUSY, left.nanoseconds / 1000000);
 }
 
 static void tell_all(struct node *node) {
-    for (uint32_t member = 0; members_next(node, &member); member++) {
-        if (!is_self(node, member))
-            slow_members_tell(node, member);
-    }
+    for (uint32_t member = 0; members_next(node, &member); member++)
+        slow_members_tell(node, member);
 }
 
 static struct duration next_term(const struct node *node, const struct slowness *own) {
@@ -127,7 +120,7 @@ static void take_complaint(struct node *node) {
     if (begins)
         own->term = next_term(node, own);
     pass_over_for(node, node->self, own->term);
-    note_ailment(node, node->self, own->ailment == HEALTH_NONE ? HEALTH_SLOW : own->ailment);
+    member_health_hear(node, node->self, own->ailment == HEALTH_NONE ? HEALTH_SLOW : own->ailment);
     MARK_IF(node, begins, SLOW_NODE_STEPS_BACK);
     if (begins)
         tell_all(node);
@@ -140,7 +133,7 @@ void slow_members_note_ailment(struct node *node, enum health ailment) {
     else if (ailment != HEALTH_NONE)
         take_complaint(node);
     else if (slow_members_has(node, node->self))
-        note_ailment(node, node->self, HEALTH_SLOW);
+        member_health_hear(node, node->self, HEALTH_SLOW);
     else
         member_health_hear(node, node->self, HEALTH_NONE);
 }
@@ -151,7 +144,8 @@ void slow_members_hear(struct node *node, uint32_t member, const struct peer_mes
     if (notice->status != PEER_BUSY || notice->digest > TOLD_MILLISECONDS_MAX)
         return;
     pass_over_for(node, member, duration_of_milliseconds(notice->digest));
-    note_ailment(node, member, notice->readiness);
+    bool is_told = notice->readiness >= HEALTH_STALLED && notice->readiness <= HEALTH_SLOW;
+    member_health_hear(node, member, is_told ? (enum health)notice->readiness : HEALTH_READS_ONLY);
 }
 
 void slow_members_lost(struct node *node, uint32_t member) {
@@ -197,9 +191,8 @@ enum standing slow_members_standing(const struct node *node, uint32_t member) {
     if (!slow_members_has(node, member))
         return STANDING_USUAL;
     const struct slowness *slowness = slowness_of(node, member);
-    uint64_t after = duration_between(slowness->since, node->now).nanoseconds;
-    uint64_t before = duration_between(node->now, slowness->until).nanoseconds;
-    uint64_t nearest = after < before ? after : before;
+    uint64_t nearest = min_u64(duration_between(slowness->since, node->now).nanoseconds,
+                               duration_between(node->now, slowness->until).nanoseconds);
     bool changes = nearest < node->config.request_timeout.nanoseconds / 2 &&
                    nearest < pause_between_owners(node).nanoseconds;
     return changes ? STANDING_CHANGES : STANDING_SLOW;

@@ -4,8 +4,6 @@
 #include "engine/node/coordinator/coordinator_internal.h"
 #include "engine/node/core/narration.h"
 
-enum { NANOSECONDS_PER_MILLISECOND = 1000000 };
-
 /* The least that it takes a busy host to read what lies in its sockets. */
 static const struct duration READING_TIME = {100 * 1000 * 1000};
 
@@ -29,22 +27,6 @@ static bool is_waking(const struct standstill *standstill) {
     return standstill->awake_since.nanoseconds == UINT64_MAX;
 }
 
-static void wake(struct node *node) {
-    struct standstill *standstill = &node->coordinator->standstill;
-    standstill->awake_since = INSTANT_NEVER;
-    standstill->until = instant_after(node->now, READING_TIME);
-    standstill->is_ending = false;
-}
-
-static void go_on_waking(struct node *node) {
-    struct standstill *standstill = &node->coordinator->standstill;
-    if (!instant_reached(node->now, standstill->until))
-        return;
-    if (standstill->is_ending)
-        standstill->awake_since = node->now;
-    standstill->is_ending = true;
-}
-
 /* On some machines the monotonic clock stands still with them, and only the time of day goes on. */
 static bool wall_has_leapt(const struct node *node) {
     const struct standstill *standstill = &node->coordinator->standstill;
@@ -52,8 +34,8 @@ static bool wall_has_leapt(const struct node *node) {
         return false;
     struct duration passed = duration_between(standstill->stepped_at, node->now);
     uint64_t shown = node->wall.milliseconds - standstill->stepped_at_wall.milliseconds;
-    /* One more for the rounding of the wall clock. */
-    return shown > (passed.nanoseconds + least(node).nanoseconds) / NANOSECONDS_PER_MILLISECOND + 1;
+    /* One more millisecond for the rounding of the wall clock. */
+    return shown > (passed.nanoseconds + least(node).nanoseconds) / 1000000 + 1;
 }
 
 void standstill_look(struct node *node, enum event_kind kind, struct instant due) {
@@ -68,9 +50,13 @@ void standstill_look(struct node *node, enum event_kind kind, struct instant due
     if (is_late && gets_commands(node)) {
         MARK(node, PAUSE_NOTICED);
         narrate(node, NOTE_WARNING, "stood still: refuses writes that may have waited for long");
-        wake(node);
-    } else if (is_waking(standstill) && kind == EVENT_TIMEOUT) {
-        go_on_waking(node);
+        standstill->awake_since = INSTANT_NEVER;
+        standstill->until = instant_after(node->now, READING_TIME);
+        standstill->is_ending = false;
+    } else if (is_waking(standstill) && kind == EVENT_TIMEOUT &&
+               instant_reached(node->now, standstill->until)) {
+        standstill->awake_since = standstill->is_ending ? node->now : INSTANT_NEVER;
+        standstill->is_ending = true;
     }
 }
 
