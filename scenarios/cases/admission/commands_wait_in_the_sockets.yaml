@@ -1,7 +1,7 @@
 # n3 is short of processor time. Each command that it begins is quick, so its credit never runs out,
 # while the others wait in its sockets until their clients give up. They must be refused instead.
 # proof: engine/node/coordinator/admission/admission.c
-# - if (waited.nanoseconds > node->config.request_timeout.nanoseconds / 4)
+# - if (waited.nanoseconds > node->config.request_timeout.nanoseconds / 64)
 # + if (waited.nanoseconds > node->config.request_timeout.nanoseconds * 400)
 name: commands_wait_in_the_sockets
 duration: 12s

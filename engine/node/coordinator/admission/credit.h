@@ -88,8 +88,8 @@ void credit_take(struct credit *credit, struct credit_tickets *tickets, struct l
                  uint64_t bytes, uint64_t number, struct instant now);
 void credit_return(struct credit *credit, struct credit_tickets *tickets, struct ticket *ticket,
                    bool is_answered, struct instant now);
-/* Lowers the limits of the member's lanes that are in use to what they hold. */
-void credit_withdraw_unused(struct credit *credit, uint32_t member);
+/* Lowers the limits of the lanes that are in use to what they hold. */
+void credit_withdraw_unused(struct credit *credit);
 
 /* Null if there is none. */
 static inline struct ticket *credit_find(const struct credit_tickets *tickets, uint32_t member,

@@ -1,6 +1,9 @@
 # Each event costs a millisecond. A client that times out closes its connection and opens another,
 # so merely reading this flood takes 78 % of a processor once the first commands have timed out.
-# fails by: objectives
+# The node took its credit back too late, and only with itself.
+# proof: engine/node/coordinator/admission/admission.c
+# - if (waited.nanoseconds > node->config.request_timeout.nanoseconds / 64)
+# + if (waited.nanoseconds > node->config.request_timeout.nanoseconds / 4)
 name: reconnecting_clients_take_the_processor
 duration: 16s
 cluster: {nodes: 6, step_cost: 1ms}
