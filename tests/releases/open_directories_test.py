@@ -155,7 +155,7 @@ class Release:
         self.cluster.start()
         until("the cluster takes writes", lambda: nodes[0].ask("SET", "number", 1))
         self.await_calm()
-        self.assertEqual(nodes[0].figure("cluster_version"), LAST_VERSION)
+        self.assertEqual(nodes[0].figure("cluster_version"), max(self.version, LAST_VERSION))
         self.assert_whole(nodes[-1])
         self.count_on(nodes)
         self.cluster.command("cluster", "upgrade", "--wait", "80s")
@@ -291,7 +291,7 @@ class ReleaseWithBackups(Release):
             self.backup_command("restore", "--node", node.name, "--dir", node.directory)
         self.cluster.start()
         self.await_calm()
-        self.assertEqual(nodes[0].figure("cluster_version"), LAST_VERSION)
+        self.assertEqual(nodes[0].figure("cluster_version"), max(self.version, LAST_VERSION))
         self.assert_whole(nodes[1])
         self.write_over_old_keys(nodes[2])
 
