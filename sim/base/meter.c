@@ -23,8 +23,9 @@ void meter_cover(struct meter *meter, struct instant from, struct instant until)
 }
 
 bool meter_is_saturated(const struct meter *meter) {
-    return meter->pieces >= SATURATED_PIECES &&
-           duration_between(meter->since, meter->until).nanoseconds >= SATURATED_NANOSECONDS;
+    uint64_t lasted = duration_between(meter->since, meter->until).nanoseconds;
+    return (meter->pieces >= SATURATED_PIECES && lasted >= SATURATED_NANOSECONDS) ||
+           (meter->pieces >= SATURATED_PIECES / 10 && lasted >= 2 * SATURATED_NANOSECONDS);
 }
 
 /* Work is counted when it arrives, so some of it may lie ahead. */

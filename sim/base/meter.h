@@ -4,7 +4,7 @@
  *                     |<--- no pause --->| saturated |
  *
  * A server is saturated when its queue has stayed non-empty both for a long time and for many
- * pieces of work. One long piece is only slow.
+ * pieces of work, or for twice as long and a tenth as many. One long piece is only slow.
  *
  *     struct instant done = meter_add(&meter, now, takes);
  *     if (meter_is_saturated(&meter)) ...          // from meter.since to meter.until
