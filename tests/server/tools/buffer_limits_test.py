@@ -31,6 +31,7 @@ class LargeValues(ClusterTest):
             for port, _ in cluster.ports.values():
                 self.assertTrue(ask_all(port, [("GET", key) for key in values]) ==
                                 list(values.values()))
+                self.assertTrue(ask(port, "MGET", "a", "absent") == [values["a"], None])
             self.assert_links_held(cluster)
 
         read_everywhere()

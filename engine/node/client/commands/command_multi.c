@@ -238,7 +238,9 @@ static void take_value(struct session *session, struct reply_slot *slot, uint32_
         return;
     if (state.siblings > gather->siblings_most)
         gather->siblings_most = state.siblings;
-    if (value.size > command_reply_bytes_max(session) - gather->values.size) {
+    /* A value from before the limits were lowered can be read alone. */
+    if (gather->values.size > 0 && value.size > 0 &&
+        gather->values.size + value.size > command_reply_bytes_max(session)) {
         gather->is_too_large = true;
         return;
     }
