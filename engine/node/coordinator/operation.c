@@ -23,16 +23,13 @@ void operation_postpone(struct node *node, const struct operation *again, uint64
     node->complete(node, again->link, again->tag, &result);
 }
 
-static const char *why_busy(struct node *node, struct busy_cause cause) {
+const char *operation_why_busy(struct node *node, struct busy_cause cause) {
     bool is_silent = cause.kind == BUSY_SILENT;
     if (cause.kind == BUSY_STOPPING)
         return "this node is stopping";
     if (cause.kind == BUSY_MEMORY)
         return "this node is short of memory for commands and replies";
-    if (cause.asks_others && is_self(node, cause.member))
-        return is_silent ? "the replicas of the key do not answer"
-                         : "the replicas of the key are overloaded";
-    if (is_self(node, cause.member))
+    if (is_self(node, cause.member) && !cause.asks_others)
         return is_silent ? "this node's disk does not answer" : "this node is overloaded";
     struct buffer text = {0};
     text_append(&text, "node ");
@@ -44,5 +41,6 @@ static const char *why_busy(struct node *node, struct busy_cause cause) {
 }
 
 void operation_turn_away(struct node *node, const struct operation *operation) {
-    operation_fail(node, operation, OPERATION_BUSY, why_busy(node, operation->turned_away));
+    operation_fail(node, operation, OPERATION_BUSY,
+                   operation_why_busy(node, operation->turned_away));
 }

@@ -207,6 +207,8 @@ void operation_fail(struct node *node, const struct operation *operation,
                     enum operation_status status, const char *reason);
 /* Answers -BUSY, with the cause that the operation carries. */
 void operation_turn_away(struct node *node, const struct operation *operation);
+/* The text lasts until the end of the step. */
+const char *operation_why_busy(struct node *node, struct busy_cause cause);
 /* The session submits the operation again when it has room for so many bytes. */
 void operation_postpone(struct node *node, const struct operation *again, uint64_t bytes);
 
