@@ -91,7 +91,23 @@ void request_postpone(struct node *node, struct request *request, uint64_t bytes
     else
         operation_postpone(node, &again, bytes);
     CHECK(request->number == number);
-    request_release(node, request);
+    if (request->kind != REQUEST_GET || request->phase != REQUEST_COLLECTING) {
+        request_release(node, request);
+        return;
+    }
+    /* The other replicas still read the value. If their credit came back now, only the quickest
+     * replica would ever show its queue. Under a new number, their answers count for no more. */
+    request_restart(node, request, ROUND_READ);
+    request_move(node, request, REQUEST_ANSWERED);
+    request->read = (struct read_state){.is_postponed = true};
+    request->awaits_hedge = false;
+    deadlines_set(&node->deadlines, &request->timer, request->expires);
+    request_end_postponed(node, request);
+}
+
+void request_end_postponed(struct node *node, struct request *request) {
+    if (request_is_postponed(request) && request->tickets.count == 0)
+        request_release(node, request);
 }
 
 void request_name_full_nodes(const struct node *node, const struct request *request,

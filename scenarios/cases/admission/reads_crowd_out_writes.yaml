@@ -1,8 +1,8 @@
 # A write meets a processor's queue about three times as often as a read. With one threshold for
 # both, a flood that reads each key before it writes it had all reads served, and hardly a write.
 # proof: engine/node/coordinator/admission/credit.c
-# - crowds_out_writes(lane, now) ? 4 * took
-# + crowds_out_writes(lane, now) ? took
+# - credit->late_writes, now) ? 4 * took
+# + credit->late_writes, now) ? took
 name: reads_crowd_out_writes
 duration: 9s
 cluster: {nodes: 3, work_cost: {entry: 500us}}

@@ -56,13 +56,13 @@ static void adapt_base(struct lane *lane, uint64_t ahead, uint64_t took) {
         set_base(lane, lane->base + (most - lane->base) / 8);
 }
 
-/* A write meets a processor's queue more often than a read does, so reads would get all of it. */
-static bool crowds_out_writes(const struct lane *lane, struct instant now) {
-    bool does = false, is_near_read = lane->kind == LANE_READ && lane->least <= lane->timeout / 32;
-    for (uint32_t kind = LANE_WRITE; is_near_read && kind <= LANE_UPDATE; kind++)
-        does |= lane[kind].is_full && lane_is_busy(&lane[kind], now) &&
-                lane->held > max_u64(lane[kind].held, LANE_FIRST);
-    return does;
+/* A write meets a queue more often than a read does, so reads would get all of a processor, and
+ * large ones all of a disk, which other keyspaces need too. */
+static bool crowds_out(const struct ticket *ticket, const struct lane *writes, struct instant now) {
+    const struct lane *lane = ticket->lane;
+    return lane->kind == LANE_READ && lane->least <= lane->timeout / 32 && writes != NULL &&
+           (writes->keyspace == lane->keyspace || ticket->cost > LANE_UNIT) &&
+           lane_is_busy(writes, now) && lane->held > max_u64(writes->held, LANE_FIRST);
 }
 
 /* A deep cut leaves the replica idle, so a late answer far from the timeout counts half. */
@@ -70,7 +70,6 @@ __attribute__((noinline)) static void adapt_limit(const struct ticket *ticket, u
                                                   struct instant now) {
     struct lane *lane = ticket->lane;
     set_base(lane, lane->is_hurried ? lane->least : lane->base);
-    took = crowds_out_writes(lane, now) ? 4 * took : took;
     uint64_t cost = ticket->cost / (took > lane->threshold && took < lane->timeout / 3 ? 2 : 1);
     lane->limit += min_u64(cost, lane->limit) * LANE_UNIT / lane->limit / lane->rivals;
     uint64_t needed = took >= lane->timeout ? 2 * took : took; /* it might have taken far longer */
@@ -94,7 +93,7 @@ __attribute__((cold)) static void find_longer_way(struct lane *lane, const struc
         set_base(lane, max_u64(lane->base, took / 4 * 3));
 }
 
-static inline void learn(const struct credit *credit, const struct ticket *ticket, uint64_t took,
+static inline void learn(struct credit *credit, const struct ticket *ticket, uint64_t took,
                          struct instant now) {
     struct lane *lane = ticket->lane;
     uint64_t load = max_u64(ticket->load, lane->held);
@@ -111,6 +110,8 @@ static inline void learn(const struct credit *credit, const struct ticket *ticke
             instant_after(now, (struct duration){max_u64(lane->timeout / 2, 2 * lane->threshold)});
     }
     lane->is_late = took > lane->threshold;
+    if (lane->is_late && lane_is_for_writes(lane))
+        credit->late_writes = lane;
     lane->is_hurried = instant_before(now, credit->hurried_until[lane->keyspace]);
     uint32_t thirds = (credit->members[lane->keyspace].count - 1) / 3;
     lane->rivals = (uint8_t)min_u32(max_u32(thirds, 1), RIVALS_MAX);
@@ -124,7 +125,7 @@ static inline void learn(const struct credit *credit, const struct ticket *ticke
     if (lane->is_late)
         lane->limit = min_u64(lane->limit, max_u64(useful, LANE_FIRST / lane->rivals));
     if ((is_starting(lane) ? 4 : 2) * load >= lane->limit) /* else the limit has played no part */
-        adapt_limit(ticket, took, now);
+        adapt_limit(ticket, crowds_out(ticket, credit->late_writes, now) ? 4 * took : took, now);
 }
 
 void credit_deinit(struct credit *credit) {

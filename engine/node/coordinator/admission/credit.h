@@ -24,7 +24,7 @@
  * lane for walks is used: a page of SCAN or its kin asks all members. */
 enum lane_kind { LANE_READ, LANE_WRITE, LANE_FORWARD, LANE_UPDATE, LANE_WALK, LANE_KINDS };
 
-/* Credit counts bytes. A request costs one unit, and the bytes of its value. */
+/* Credit counts bytes. A request costs one unit, and the bytes that it writes or reads. */
 enum { LANE_UNIT = 4096, LANE_FLOOR = 2 * LANE_UNIT, LANE_FIRST = 16 * LANE_UNIT };
 
 struct lane {
@@ -61,7 +61,8 @@ struct credit {
     LIST_OF(struct lane *) lanes;                       /* all of them */
     /* Clients give up early, so queues are kept shorter. */
     struct instant hurried_until[NODE_KEYSPACES_MAX];
-    uint32_t full; /* lanes */
+    const struct lane *late_writes; /* the last lane for writes whose answer was late, or null */
+    uint32_t full;                  /* lanes */
 };
 
 /* A request has one at most for each member and kind. */
@@ -99,6 +100,10 @@ static inline struct ticket *credit_find(const struct credit_tickets *tickets, u
             return &tickets->items[i];
     }
     return NULL;
+}
+
+static inline bool lane_is_for_writes(const struct lane *lane) {
+    return lane->kind != LANE_READ && lane->kind != LANE_WALK;
 }
 
 static inline bool lane_is_silent(const struct lane *lane, uint64_t longer, struct instant now) {
