@@ -191,10 +191,10 @@ static void set_held(struct credit *credit, struct lane *lane, uint64_t held) {
     credit->full = lane->is_full ? credit->full + 1 : credit->full - 1;
 }
 
-void credit_withdraw_unused(struct credit *credit) {
+void credit_withdraw_unused(struct credit *credit, enum lane_kind first) {
     for (uint32_t i = 0; i < credit->lanes.count; i++) {
         struct lane *lane = credit->lanes.items[i];
-        if (lane->held > 0 && !lane->is_full) {
+        if (lane->kind >= first && lane->held > 0 && !lane->is_full) {
             lane_cut(lane, lane->limit - lane->held);
             set_held(credit, lane, lane->held);
         }

@@ -89,8 +89,8 @@ void credit_take(struct credit *credit, struct credit_tickets *tickets, struct l
                  uint64_t bytes, uint64_t number, struct instant now);
 void credit_return(struct credit *credit, struct credit_tickets *tickets, struct ticket *ticket,
                    bool is_answered, struct instant now);
-/* Lowers the limits of the lanes that are in use to what they hold. */
-void credit_withdraw_unused(struct credit *credit);
+/* Lowers the limits of the lanes in use, from the kind `first` on, to what they hold. */
+void credit_withdraw_unused(struct credit *credit, enum lane_kind first);
 
 /* Null if there is none. */
 static inline struct ticket *credit_find(const struct credit_tickets *tickets, uint32_t member,

@@ -222,7 +222,9 @@ static void only_lanes_in_use_lose_their_unused_credit(void **state) {
     for (uint32_t i = 0; i < 3; i++)
         ask(model, user);
     assert_false(user->lane->is_full);
-    credit_withdraw_unused(&user->credit);
+    credit_withdraw_unused(&user->credit, LANE_FORWARD);
+    assert_false(user->lane->is_full);
+    credit_withdraw_unused(&user->credit, LANE_READ);
     assert_true(user->lane->is_full);
     assert_int_equal(user->lane->limit, credit_held(&user->credit));
     assert_int_equal(unused->limit, LANE_FIRST);
