@@ -4,6 +4,7 @@
 # - lane->held >= jammed_from(lane) ? lane->timeout / 2 : 0;
 # + 0 * jammed_from(lane);
 name: busy_replica_gets_no_hints
+seed_offset: 1
 duration: 9s
 converge_within: 600s
 cluster: {nodes: 3, step_cost: 20us, work_cost: {entry: 2ms, socket: 20us}}

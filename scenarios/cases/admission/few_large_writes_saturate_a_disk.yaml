@@ -4,6 +4,7 @@
 # - meter->pieces >= SATURATED_PIECES / 10 &&
 # + false &&
 name: few_large_writes_saturate_a_disk
+seed_offset: 1
 duration: 3s
 cluster: {nodes: 3}
 disk: {bandwidth: 10MiB}

@@ -3,7 +3,7 @@
 # proof: engine/node/repair/hints/handoff_settle.c
 # - && !handoff_at(node, owner)->pass.leaves_any
 name: hint_circles_between_heirs
-seed_offset: 9
+seed_offset: 19
 duration: 17s
 converge_within: 120s
 cluster:
