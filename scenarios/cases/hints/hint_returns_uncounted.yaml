@@ -3,6 +3,7 @@
 # proof: engine/node/replica/hints.c
 # - kept->may_be_more && kept->count == 1
 # + false
+# unit test: hints_test
 name: hint_returns_uncounted
 seed_offset: 897
 duration: 3354ms

@@ -209,6 +209,20 @@ static void no_room_stays_taken_once_all_hints_are_gone(void **state) {
     small_cluster_destroy(cluster);
 }
 
+/* Damage may bring back a hint that was removed, and so is not counted. */
+static void after_damage_only_a_whole_pass_shows_that_no_hint_is_left(void **state) {
+    (void)state;
+    struct small_cluster *cluster = repair_cluster_create(3, true, false, repair_cluster_no_repair);
+    struct node *node = small_cluster_node(cluster, 0);
+    hints_count(node, 1, 0, 100);
+    hints_were_damaged(node);
+    hints_uncount(node, 1, 100);
+    assert_true(hints_are_kept(node, 1));
+    assert_int_equal(hints_uncount_all(node, 1), 0);
+    assert_false(hints_are_kept(node, 1));
+    small_cluster_destroy(cluster);
+}
+
 static void a_move_waits_for_a_whole_pass_that_began_after_it_and_for_no_later_hint(void **state) {
     (void)state;
     struct small_cluster *cluster = repair_cluster_create(3, true, false, repair_cluster_no_repair);
@@ -256,6 +270,7 @@ int main(void) {
         cmocka_unit_test(a_node_counts_all_its_hints_when_it_starts_again),
         cmocka_unit_test(hints_are_bounded),
         cmocka_unit_test(a_member_may_go_in_the_step_in_which_a_hint_for_it_came),
+        cmocka_unit_test(after_damage_only_a_whole_pass_shows_that_no_hint_is_left),
         cmocka_unit_test(no_room_stays_taken_once_all_hints_are_gone),
         cmocka_unit_test(a_move_waits_for_a_whole_pass_that_began_after_it_and_for_no_later_hint),
     };

@@ -3,6 +3,7 @@
 # proof: harness/judge/oracles/reachable_quorum.c
 # - parts = 32;
 # + parts = 8;
+# unit test: oracle_availability_test
 name: impatient_flood_is_refused_soon
 duration: 544ms
 converge_within: 180s

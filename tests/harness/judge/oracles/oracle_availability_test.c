@@ -92,6 +92,19 @@ static void a_replica_that_is_down_excuses_nothing_after_the_settling_time(void 
     recorded_end(&recorded);
 }
 
+static void a_slow_node_may_refuse_soon_once_a_client_has_given_up(void **state) {
+    (void)state;
+    struct recorded recorded;
+    begin(&recorded, FIVE);
+    recorded.history->truth.uptime->nodes[N1].is_slow = true;
+    struct ended_request busy = {.why = bytes_of_text("-BUSY")};
+    assert_true(is_blamed(&recorded, busy, 18, SECOND / 10));
+    (void)is_blamed(&recorded, (struct ended_request){.end = REQUEST_END_SILENCE}, 20, SECOND);
+    assert_false(is_blamed(&recorded, busy, 21, SECOND / 10));
+    assert_true(is_blamed(&recorded, busy, 22, SECOND / 20));
+    recorded_end(&recorded);
+}
+
 static void a_partition_is_calm_only_with_clean_groups(void **state) {
     (void)state;
     struct recorded recorded;
@@ -438,6 +451,7 @@ int main(void) {
         cmocka_unit_test(a_replica_that_returns_counts_once_it_has_answered_or_had_time_to),
         cmocka_unit_test(a_new_node_must_serve_once_it_has_met_a_confirmed_replica_or_all),
         cmocka_unit_test(a_replica_that_is_down_excuses_nothing_after_the_settling_time),
+        cmocka_unit_test(a_slow_node_may_refuse_soon_once_a_client_has_given_up),
         cmocka_unit_test(a_partition_is_calm_only_with_clean_groups),
         cmocka_unit_test(an_empty_replica_is_excused_until_it_has_had_the_others_in_reach),
         cmocka_unit_test(a_node_that_has_never_met_all_founders_is_still_new_after_a_restart),
