@@ -25,7 +25,7 @@ void meter_cover(struct meter *meter, struct instant from, struct instant until)
 bool meter_is_saturated(const struct meter *meter) {
     uint64_t lasted = duration_between(meter->since, meter->until).nanoseconds;
     return (meter->pieces >= SATURATED_PIECES && lasted >= SATURATED_NANOSECONDS) ||
-           (meter->pieces >= SATURATED_PIECES / 10 && lasted >= 2 * SATURATED_NANOSECONDS);
+           (meter->pieces >= SATURATED_PIECES / 10 && lasted / 2 >= SATURATED_NANOSECONDS);
 }
 
 /* Work is counted when it arrives, so some of it may lie ahead. */
